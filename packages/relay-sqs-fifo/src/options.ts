@@ -131,7 +131,8 @@ export interface SqsFifoReceiverOptions {
   /**
    * How long SQS hides a received message from other replicas, in milliseconds, from 1 second to 12 hours. It is rounded up
    * to whole seconds, and overrides the queue's own setting. If a replica is killed, the messages that it was receiving wait
-   * this long. A shorter time causes more duplicates when the database is slow. Default: 10 seconds.
+   * this long. While the database is slow, the receiver renews this time for up to a minute. Raise it if large messages do not
+   * arrive on a slow network. Default: 10 seconds.
    */
   readonly visibilityTimeoutMs?: number
   /**

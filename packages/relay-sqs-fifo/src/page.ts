@@ -24,20 +24,24 @@ export interface Undeleted {
 /** How long the counts of a queue may still include deleted messages, in ms. AWS documents at least a minute. */
 export const staleCountsMs = 90_000
 
-const mostOfAReceive = 10
+export const mostOfAReceive = 10
 /** Time for the answer after the wait of a long poll. */
 const answerMs = 5000
 
 /** Waits up to `waitS` for messages, which SQS then hides for `visibilityS`, together with the rest of their groups. */
 export async function receivePage(
   { client, url, signal }: Page,
-  { visibilityS, waitS }: { readonly visibilityS: number; readonly waitS: number },
+  {
+    visibilityS,
+    waitS,
+    most = mostOfAReceive,
+  }: { readonly visibilityS: number; readonly waitS: number; readonly most?: number },
 ): Promise<Message[]> {
   const command = new ReceiveMessageCommand({
     QueueUrl: url,
     // With it the SDK gets the same messages again when it repeats a request whose answer was lost.
     ReceiveRequestAttemptId: randomUUID(),
-    MaxNumberOfMessages: mostOfAReceive,
+    MaxNumberOfMessages: most,
     MessageAttributeNames: ['All'],
     MessageSystemAttributeNames: ['All'],
     VisibilityTimeout: visibilityS,
@@ -59,8 +63,17 @@ export async function deletePage({ client, url, signal }: Page, messages: readon
 }
 
 /** Returns messages immediately. They also return when the visibility timeout ends, so a failure loses nothing. */
-export async function putBack({ client, url, signal }: Page, messages: readonly Message[]): Promise<void> {
-  const Entries = entriesOf(messages).map((entry) => ({ ...entry, VisibilityTimeout: 0 }))
+export function putBack(page: Page, messages: readonly Message[]): Promise<void> {
+  return hideFor(page, messages, 0)
+}
+
+/** Hides messages for `seconds` from now on. It ignores a failure, which causes only a delay or a duplicate. */
+export async function hideFor(
+  { client, url, signal }: Page,
+  messages: readonly Message[],
+  seconds: number,
+): Promise<void> {
+  const Entries = entriesOf(messages).map((entry) => ({ ...entry, VisibilityTimeout: seconds }))
   const command = new ChangeMessageVisibilityBatchCommand({ QueueUrl: url, Entries })
   await client.send(command, { abortSignal: signal }).catch(() => undefined)
 }

@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { GetQueueAttributesCommand, type Message, type QueueAttributeName, type SQSClient } from '@aws-sdk/client-sqs'
 import { OutboxError, type Receiver, type ReceiverContext } from '@inorder/core'
-import { acceptAdvice, withDeadline } from '@inorder/core/adapter'
+import { acceptAdvice, sleep, withDeadline } from '@inorder/core/adapter'
 import { failureOf, isDenied } from './failure.ts'
 import {
   isFifo,
@@ -12,7 +12,7 @@ import {
   type SqsFifoQueueOptions,
   type SqsFifoReceiverOptions,
 } from './options.ts'
-import { deletePage, type Page, putBack, receivePage, staleCountsMs } from './page.ts'
+import { deletePage, hideFor, mostOfAReceive, type Page, putBack, receivePage, staleCountsMs } from './page.ts'
 import { addressOf, lookUpUrl } from './queue-url.ts'
 import { messageOf, receivedOf } from './received-message.ts'
 
@@ -20,6 +20,12 @@ import { messageOf, receivedOf } from './received-message.ts'
 const waitS = 5
 /** For one request with all attempts of the SDK. A client of the user may have no timeout. */
 const deadlineMs = 15_000
+/** A page that took longer than this has outlasted a long poll, and used up most of the default visibility timeout. */
+const slowPageMs = 7000
+/** After a page that took less than this, one of twice the size is not slow yet. */
+const quickPageMs = 3000
+/** How long a page is kept hidden while `store` waits. After that, a replica that cannot store leaves it to the other replicas. */
+const longestHiddenMs = 60_000
 /** After a stop, the time to delete what is stored and to return the rest. */
 const lastRequestsMs = 1000
 const deleteTries = 3
@@ -38,7 +44,26 @@ const expiredCodes: ReadonlySet<string> = new Set(['ReceiptHandleIsInvalid', 'In
  */
 export function sqsFifoReceiver(options: SqsFifoReceiverOptions | SqsFifoQueueOptions): Receiver {
   const settings = receiverSettingsOf(options)
-  const { queue } = settings
+  const { queue, visibilityS } = settings
+  /** How many messages a poll asks for. It outlives a connection, because a page that does not arrive in time ends its connection. */
+  let most = mostOfAReceive
+
+  /** After a slow page it asks for one message, and then for twice as many after each quick page. */
+  async function poll(page: Page): Promise<Message[]> {
+    // One message cannot get smaller, so it may take as long as SQS hides it.
+    const ms = most === 1 ? Math.max(deadlineMs, (waitS + visibilityS) * 1000) : deadlineMs
+    const message = `SQS did not answer within ${ms} ms. If this repeats on a slow network, raise visibilityTimeoutMs`
+    const startedAt = performance.now()
+    try {
+      const messages = await withDeadline({ ms, message, signal: page.signal }, (signal) =>
+        receivePage({ ...page, signal }, { visibilityS, waitS, most }),
+      )
+      if (messages.length > 0 && performance.now() - startedAt < quickPageMs) most = Math.min(2 * most, mostOfAReceive)
+      return messages
+    } finally {
+      if (performance.now() - startedAt > slowPageMs) most = 1
+    }
+  }
 
   async function connected<T>(signal: AbortSignal, work: (page: Page) => Promise<T>): Promise<T> {
     const { client, end } = settings.open()
@@ -73,7 +98,7 @@ export function sqsFifoReceiver(options: SqsFifoReceiverOptions | SqsFifoQueueOp
       )
     },
     async receive(context) {
-      await connected(context.signal, (page) => receiveAll(page, settings, context)).catch((error: unknown) => {
+      await connected(context.signal, (page) => receiveAll(page, poll, settings, context)).catch((error: unknown) => {
         if (!context.signal.aborted) throw error
       })
     },
@@ -102,6 +127,7 @@ async function attributesOf(
  */
 async function receiveAll(
   page: Page,
+  poll: (page: Page) => Promise<Message[]>,
   settings: ReceiverSettings,
   { store, countWith }: ReceiverContext,
 ): Promise<void> {
@@ -121,13 +147,15 @@ async function receiveAll(
   async function loop(): Promise<void> {
     while (!stopped.aborted && failures.length === 0) {
       polling += 1
-      const messages = await inTime(stopped, (signal) => receivePage({ ...page, signal }, { ...settings, waitS }))
+      const messages = await poll(page)
       polling -= 1
       if (messages.length === 0 && polling > 0) return
       if (messages.length === 0) continue
       if (loops.size < settings.concurrency) addLoop()
       try {
-        await store(messages.map((message) => receivedOf(message, page.url)))
+        await whileHidden(page, messages, settings, () =>
+          store(messages.map((message) => receivedOf(message, page.url))),
+        )
       } catch (error) {
         await inTime(last.signal, (signal) => putBack({ ...page, signal }, messages))
         throw error
@@ -149,6 +177,33 @@ async function receiveAll(
   while (loops.size > 0) await Promise.all(loops)
   last.release()
   if (failures.length > 0) throw failures[0]
+}
+
+/**
+ * Renews the visibility timeout of a page while `store` runs. SQS refuses to delete a message after that timeout, so a slow
+ * database would otherwise get the same page again and again.
+ */
+async function whileHidden(
+  page: Page,
+  messages: readonly Message[],
+  { visibilityS }: ReceiverSettings,
+  store: () => Promise<void>,
+): Promise<void> {
+  const stored = new AbortController()
+  const until = performance.now() + longestHiddenMs
+  async function renew(): Promise<void> {
+    // No renewal waits for the one before, so a request that hangs does not let the page return.
+    while ((await sleep((visibilityS * 1000) / 4, stored.signal)) && performance.now() < until)
+      void hideFor({ ...page, signal: stored.signal }, messages, visibilityS)
+  }
+  // Each renewal in flight adds a listener, and Node warns of more than ten.
+  setMaxListeners(0, stored.signal)
+  void renew()
+  try {
+    await store()
+  } finally {
+    stored.abort()
+  }
 }
 
 /** A message that stays would block its group until the visibility timeout ends. */
