@@ -48,7 +48,8 @@ export async function atFirstServer<T>(
     } catch (error) {
       for (const signal of signals) signal.throwIfAborted()
       cause = error
-      problems.push(`${addressOf(url)}: ${error === late.reason ? `not usable within ${shareMs} ms` : reasonOf(error)}`)
+      const tooSlow = `not usable within ${shareMs} ms. If the server or the network is slow, raise connectTimeoutMs`
+      problems.push(`${addressOf(url)}: ${error === late.reason ? tooSlow : reasonOf(error)}`)
     }
   }
   throw new Error(`No connection to RabbitMQ at ${problems.join('; ')}`, { cause })

@@ -4,7 +4,7 @@ import { startProxy, startRabbitMq } from '@inorder/harness'
 import { rabbitMqPublisher, type RabbitMqPublisherOptions, rabbitMqReader } from '@inorder/relay-rabbitmq'
 import { type Channel, connect } from 'amqplib'
 import pg from 'pg'
-import { afterAll, afterEach, describe, expect, test } from 'vitest'
+import { afterAll, afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { freshOutbox } from '../../../packages/core/test/support/fresh-outbox.ts'
 
 type PgOutbox = Outbox<pg.PoolClient, pg.Pool>
@@ -98,6 +98,23 @@ describe('a relay to RabbitMQ', async () => {
   afterAll(async () => {
     await proxy.close()
     await server.stop()
+  })
+
+  test('names the two options that a slow connection needs, and publishes after they were raised', async () => {
+    await setUp((channel) => channel.assertQueue('slow'))
+    const causeOf =
+      ({ relay }: RabbitMqFixture) =>
+      (): string =>
+        String(relay.health().publisher.cause)
+    // Connecting takes five answers.
+    proxy.delayMs = 700
+    onTestFinished(() => void (proxy.delayMs = 0))
+    await expect.poll(causeOf(await rabbitMqFixture())).toContain('raise connectTimeoutMs')
+    await expect.poll(causeOf(await rabbitMqFixture({ connectTimeoutMs: 15_000 }))).toContain('raise publishTimeoutMs')
+    const { enqueue, published } = await rabbitMqFixture({ connectTimeoutMs: 15_000 }, { publishTimeoutMs: 15_000 })
+    const ids = await enqueue(...events('slow', 'a', 2))
+    await published(2)
+    expect(await idsIn('slow')).toEqual(ids)
   })
 
   test('waits for a missing queue, keeps the order of its keys and continues with other destinations', async () => {

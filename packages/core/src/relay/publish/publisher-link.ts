@@ -130,7 +130,8 @@ export class PublisherLink {
     try {
       users.connecting ??= within(publisher.connect(limit.signal), timeoutMs).finally(() => delete users.connecting)
       if (await users.connecting) return undefined
-      throw new Error(`${publisher.name} did not connect within ${String(timeoutMs)} ms`)
+      const fix = 'If the broker or the network is slow, raise publishTimeoutMs of the relay'
+      throw new Error(`${publisher.name} did not connect within ${String(timeoutMs)} ms. ${fix}`)
     } catch (cause) {
       failed.abort()
       return { cause }

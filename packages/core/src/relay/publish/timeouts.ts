@@ -2,7 +2,7 @@ import type { OutboxEvent } from '../../contract/event.ts'
 import type { Answering, Publisher } from '../../contract/publisher.ts'
 import type { RelayRules } from '../relay-rules.ts'
 import { wholePublisher } from '../schedule/breaker.ts'
-import type { Deadlines } from './deadlines.ts'
+import { DeadlineError, type Deadlines } from './deadlines.ts'
 import type { Outcome } from './outcome.ts'
 
 /** Distinguishes an event that always times out from an outage, which looks the same to a publish call. */
@@ -23,6 +23,14 @@ interface Question {
 }
 
 const several: unique symbol = Symbol('several')
+
+/** A retry has only one event, so it cannot get smaller, and only more time gets it through a slow network. */
+function withAdvice(outcome: Outcome): Outcome {
+  const { failure } = outcome
+  if (!(failure?.cause instanceof DeadlineError)) return outcome
+  const fix = 'If the broker or the network is slow, raise publishTimeoutMs of the relay'
+  return { ...outcome, failure: { ...failure, cause: new DeadlineError(`${failure.cause.message}. ${fix}`) } }
+}
 
 export function createTimeouts(publisher: Publisher, deadlines: Deadlines, rules: RelayRules['publish']): Timeouts {
   const open = new Map<string, Question>()
@@ -57,7 +65,8 @@ export function createTimeouts(publisher: Publisher, deadlines: Deadlines, rules
       const started = performance.now()
       // First, so that on a shared connection it does not wait behind the event.
       const question = ask(event, destination)
-      const outcome = await call()
+      // Handlers share no connection, and the handlers of a consumer have another option for their time.
+      const outcome = rules.callsShareConnection ? withAdvice(await call()) : await call()
       const { answer } = question
       if (outcome.failure?.timedOut !== true || answer === undefined) return outcome
       // The other retries may have waited behind that call.
