@@ -11,7 +11,7 @@ const logEveryMs = 60_000
 
 const fixes: Readonly<Record<WaitKind, string>> = {
   answer: 'Check the load of the database, the network, and whether this process is blocked.',
-  commit: 'Check its disk and its synchronous standbys.',
+  commit: 'Check its disk and its synchronous standbys, and do not end a commit that waits for a standby.',
 }
 
 /** Remembers how long a relay has lately waited for its database, and logs a wait that is past the limits. No I/O and no clock. */
@@ -28,8 +28,14 @@ export class Slowness {
     this.#latest.set(wait, { ms, until: now + ms + rememberedMs })
     if (ms < slowLimitsMs[wait] || now < this.#logsAgainAt) return
     this.#logsAgainAt = now + logEveryMs
-    const what = `The database is slow: one ${wait} took ${(ms / 1000).toFixed(1)} s, so events are late and can stop.`
+    const what = `The database is slow: one ${wait} has taken ${(ms / 1000).toFixed(1)} s, so events are late and can stop.`
     this.#emit({ kind: 'notice', what, fix: fixes[wait] })
+  }
+
+  /** Takes the time of a heartbeat. A commit that is still in flight counts too, because the database evidently answers. */
+  answered(ms: number, now: number, committingSince: number = now): void {
+    this.note('answer', ms, now)
+    if (now - committingSince >= slowLimitsMs.commit) this.note('commit', now - committingSince, now)
   }
 
   /** Returns what a heartbeat reports, which is nothing while the database is quick. `committingSince` is for a commit in flight. */

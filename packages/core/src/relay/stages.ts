@@ -118,7 +118,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   const slowness = new Slowness(emit)
   sessions.settle.onAnswer = (ms) => slowness.note('commit', ms, performance.now())
   if (sessions.lease !== sessions.settle)
-    sessions.lease.onAnswer = (ms) => slowness.note('answer', ms, performance.now())
+    sessions.lease.onAnswer = (ms) => slowness.answered(ms, performance.now(), sessions.settle.sentAt)
   const lease = new Lease({
     ...common,
     session: sessions.lease,

@@ -31,13 +31,17 @@ export function uncountedSql(names: Names): string {
     cross join jsonb_array_elements(r.state->'uncounted') uncounted where r.expires_at > clock_timestamp() and ($1::text is null or uncounted->>'topic' = $1))`
 }
 
-/** Lists registered relays, live ones first. No parameters. Reads all of `relays`, `slots` and `group_topics`. Locks: none. */
+/**
+ * Lists registered relays, live ones first. No parameters. Reads all of `relays`, `slots` and `group_topics`. Locks: none.
+ *
+ * A lease is judged at the start of the transaction. On a slow database, the snapshot can be too old to show its latest renewals.
+ */
 export function listRelaysStatement(names: Names): Statement {
   const text = `select jsonb_build_object('relay', r.id, 'group', r.relay_group, 'host', r.host, 'pid', r.pid, 'version', r.version,
-  'startedAtMs', ${millisSql('r.started_at')}, 'live', r.expires_at > clock_timestamp(), 'leaseUntilMs', ${millisSql('r.expires_at')},
+  'startedAtMs', ${millisSql('r.started_at')}, 'live', r.expires_at > now(), 'leaseUntilMs', ${millisSql('r.expires_at')},
   'slots', (select count(*) from ${names.table('slots')} s where s.owner = r.id),
   'topics', (select case when bool_and(t.topic is not null) then jsonb_agg(t.topic order by t.topic) end from ${names.table('group_topics')} t where t.relay_group = r.relay_group),
   'state', r.state - 'process' - 'pool' - 'slow')
-from ${names.table('relays')} r order by r.expires_at > clock_timestamp() desc, r.relay_group, r.started_at, r.id limit 1000`
+from ${names.table('relays')} r order by r.expires_at > now() desc, r.relay_group, r.started_at, r.id limit 1000`
   return { text, values: [] }
 }

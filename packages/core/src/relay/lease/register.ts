@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { hostname } from 'node:os'
 import { OutboxError } from '../../contract/errors.ts'
+import { sqlFault } from '../../postgres/connection/sql-state.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { overlapStatement, readOverlap, registerStatement, registrationLock } from './relays.sql.ts'
 import type { Purger } from '../settle/purger.ts'
@@ -28,6 +29,7 @@ export async function registerRelay(
 ): Promise<string> {
   const id = `${hostname()}:${String(process.pid)}:${randomUUID().slice(0, 8)}`
   const progress = { mayHaveCommitted: false }
+  const began = performance.now()
   try {
     await session.transaction(async (tx) => {
       await tx.run(registrationLock(names, statementTimeoutMs), { moreMs: statementTimeoutMs })
@@ -47,6 +49,11 @@ export async function registerRelay(
   } catch (error) {
     // A registration without a relay would keep other groups away for a lease.
     if (progress.mayHaveCommitted) await session.run(purger.deregistration(id)).catch(() => undefined)
-    throw error
+    if (sqlFault(error) !== 'locked' || performance.now() - began < statementTimeoutMs) throw error
+    throw new OutboxError(
+      'DATABASE_UNREACHABLE',
+      `The relay could not register within ${String(statementTimeoutMs)} ms, because other relays were still registering. If the database is slow, start them one at a time, or raise statementTimeoutMs.`,
+      { cause: error },
+    )
   }
 }

@@ -42,7 +42,7 @@ describe.concurrent('on a database whose answers are slow', () => {
     await expect.poll(async () => (await fixture.pool.query(named)).rowCount).toBe(0)
     await insertEvents(fixture.pool, 50, { ...someKeys, ready_at: `now() - interval '5 s'` })
     expect((await overview(fixture.watched)).verdict.headline).toMatch(
-      /^Events are late\. The database is slow: an answer takes \d s/,
+      /^Events are late\. The database is slow: an answer takes \d\.\d s/,
     )
     await fixture.deliveries(50)
     expect(lostLeases(fixture)).toEqual([])
@@ -114,12 +114,32 @@ describe.concurrent('on a database whose answers are slow', () => {
     await fixture.polling()
     fixture.slowDown(3200)
     expect(await fixture.signal(({ kind }) => kind === 'notice')).toMatchObject({
-      what: expect.stringMatching(/^The database is slow: one answer took \d\.\d s/) as string,
+      what: expect.stringMatching(/^The database is slow: one answer has taken \d\.\d s/) as string,
     })
     await expect
       .poll(async () => (await overview(fixture.watched)).verdict.headline)
-      .toMatch(/^The database is slow: an answer takes \d s\.$/)
+      .toMatch(/^The database is slow: an answer takes \d\.\d s\.$/)
     fixture.slowDown(0)
+  })
+
+  it('status counts a relay as alive although its own snapshot is older than a lease', async ({ expect }) => {
+    await using fixture = await outboxFixture()
+    await fixture.polling({ leaseMs: 3000 })
+    const client = aroundStatements(fromPg(fixture.pool), (statement, run) =>
+      delay(statement.text.includes('leaseUntilMs') ? 3500 : 0).then(run),
+    )
+    expect((await overview({ client })).relays).toHaveLength(1)
+  })
+
+  it('a start that has waited too long for other registrations names the option to raise', async ({ expect }) => {
+    await using fixture = await outboxFixture()
+    const other = await fixture.pool.connect()
+    await other.query(`select pg_advisory_lock(hashtextextended('inorder:outbox', 8))`)
+    const starting = fixture.relay({ statementTimeoutMs: 2000 }).start()
+    await expect(starting.finally(() => other.release(true))).rejects.toMatchObject({
+      code: 'DATABASE_UNREACHABLE',
+      message: expect.stringContaining('raise statementTimeoutMs') as string,
+    })
   })
 
   it('status does not advise to start a relay if the leases have expired and its own answers are slow', async ({
@@ -132,7 +152,7 @@ describe.concurrent('on a database whose answers are slow', () => {
     )
     const client = aroundStatements(fromPg(fixture.pool), (_, run) => delay(1100).then(run))
     const { headline } = (await overview({ client })).verdict
-    expect(headline).toMatch(/^The database is slow: an answer takes \d s, and no relay has renewed its lease/)
+    expect(headline).toMatch(/^The database is slow: an answer takes \d\.\d s, and no relay has renewed its lease/)
     expect((await overview(fixture.watched)).verdict.problems[0]?.action).toContain(
       'the database is slow or does not answer',
     )

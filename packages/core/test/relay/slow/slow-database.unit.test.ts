@@ -35,7 +35,14 @@ describe('the slowness of the database', () => {
     for (const now of [1000, 60_999, 61_000]) slowness.note('commit', now === 1000 ? 15_000 : 20_000, now)
     expect(
       signals.map((signal) => signal.kind === 'notice' && /one .+ s/.exec(signal.what.split(',')[0] ?? '')?.[0]),
-    ).toEqual(['one commit took 15.0 s', 'one commit took 20.0 s'])
+    ).toEqual(['one commit has taken 15.0 s', 'one commit has taken 20.0 s'])
+  })
+
+  it('is logged while a commit still waits, if heartbeats are answered', () => {
+    const signals: RelaySignal[] = []
+    const slowness = new Slowness((signal) => signals.push(signal))
+    for (const now of [14_000, 17_000]) slowness.answered(5, now, 0)
+    expect(signals).toMatchObject([{ what: expect.stringContaining('one commit has taken 17.0 s') as string }])
   })
 
   it('is reported while a commit waits, and until a quick commit or a long time has followed', () => {

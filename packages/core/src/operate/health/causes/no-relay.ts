@@ -66,7 +66,9 @@ export function noRelay(facts: VerdictFacts): Judged | undefined {
       : `No relay is running${effect}.`,
     action: `${terms.startRelay}${terms.isInbox && judged.sinceMs === null ? last : ''}${ifRunning}`,
     check: 'relays',
-    entries: [{ ...noneAlive(facts), ...(isIdle && { advice: adviceWhenIdle(terms) }) }],
+    entries: [
+      { ...noneAlive(facts), advice: `${isIdle ? adviceWhenIdle(terms) : terms.startRelayCommand}${ifRunning}` },
+    ],
   }
 }
 
@@ -82,7 +84,6 @@ function noneAlive({ counted, lastLeaseMs, terms }: VerdictFacts): DoctorEntry {
   return {
     severity: waiting > 0 || terms.isInbox ? 'error' : 'warning',
     what: `No ${terms.relay} is alive${waiting > 0 ? `, and ${plural(waiting, 'event is', 'events are')} waiting to be ${terms.published}` : ''}.`,
-    advice: terms.startRelayCommand,
     evidence: {
       waiting,
       oldestMs: counted.oldestMs === null ? null : Math.round(counted.oldestMs),

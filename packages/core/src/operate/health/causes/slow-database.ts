@@ -1,4 +1,4 @@
-import { span } from '../../../kit/wording.ts'
+import { fineSpan, span } from '../../../kit/wording.ts'
 import { noticeableMs, slowLimitsMs } from '../../../postgres/connection/slow-limits.ts'
 import type { VerdictFacts } from '../facts.ts'
 import { type Judged, lateMs, severityOf } from '../problem.ts'
@@ -32,17 +32,18 @@ export function findSlowDatabase({
   // A commit includes an answer, so it is the cause only if it takes much longer.
   if (commit >= 2 * answer && commit >= noticeableMs) {
     const action = 'Check the disk and the synchronous standbys of the database.'
-    return { what: `The database is slow: a commit takes ${span(commit)}`, action, waitMs: commit, isProblem }
+    return { what: `The database is slow: a commit takes ${fineSpan(commit)}`, action, waitMs: commit, isProblem }
   }
   if (answer < noticeableMs) return undefined
   const action = 'Check the load of the database, the network to it, and whether your processes are blocked.'
-  return { what: `The database is slow: an answer takes ${span(answer)}`, action, waitMs: answer, isProblem }
+  return { what: `The database is slow: an answer takes ${fineSpan(answer)}`, action, waitMs: answer, isProblem }
 }
 
 /** While no commit succeeds, no event appears that could be late, so this cause does not wait for one. */
 export function slowDatabase(facts: VerdictFacts): Judged | undefined {
   const found = findSlowDatabase(facts)
-  if (found?.isProblem !== true) return undefined
+  // Handlers that time out on a slow database look like events that keep failing.
+  if (found === undefined || (!found.isProblem && facts.blocked.uncounted.length === 0)) return undefined
   const { what, action, waitMs } = found
   return {
     cause: 'slow',
