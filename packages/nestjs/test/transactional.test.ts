@@ -186,6 +186,13 @@ test('an object from new uses the outbox that it holds, and a test outbox record
   expect(outbox.events).toEqual([{ topic: 'orders', key: 'order-1', payload: { id: 'order-1' } }])
 })
 
+test('testOutbox records the events of overlapping calls in the order of the calls', async () => {
+  const outbox = testOutbox()
+  const of = (payload: number) => ({ topic: 'orders', key: 'a', payload })
+  await outbox.transaction(() => Promise.all([outbox.enqueue([of(1), of(2)]), outbox.enqueue(of(3))]))
+  expect(outbox.events).toEqual([of(1), of(2), of(3)])
+})
+
 test('a mock of the outbox without transactions is refused, and the error names testOutbox', async () => {
   const providers = [{ provide: InorderOutbox, useValue: { enqueue: () => undefined } }, OrderRows, Shop]
   const shop = (await startApplication([], providers)).get(Shop)

@@ -14,6 +14,7 @@ import { createOperator, type Operator, type OperatorOptions } from '../operate/
 import { createRelay, createWaker, Log, type Relay } from '../relay/index.ts'
 import { namesOf } from '../postgres/schema/names.ts'
 import { storeSerializeWritesSql, storeSerializeWritesStatement } from '../write/serialize-writes.sql.ts'
+import { CallTurn } from '../write/call-order.ts'
 import { checkEvents, checkPlainEvents } from '../write/check-events.ts'
 import { checkEnqueueOptions, type Enqueued, type EnqueueOptions, enqueueEvents } from '../write/enqueue.ts'
 import { separateTopicsNotice } from '../write/separate-topics.ts'
@@ -153,20 +154,27 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     if (given !== undefined) checkEnqueueOptions(given)
     // Before any await: the client may be able to send the statement before the caller's next one.
     const session = client.session(tx)
-    const inputs: readonly EventInput[] = Array.isArray(input) ? input : [input as EventInput]
-    const limits = { maxPayloadBytes, serialize, notice, context: traceHeaders?.() }
-    const events =
-      registry === undefined ? checkPlainEvents(inputs, limits) : await checkEvents(inputs, limits, registry)
-    for (const event of events) {
-      const message = registry && separateTopicsNotice(registry, event)
-      if (message !== undefined) notice(message)
+    const turn = new CallTurn(tx, session)
+    try {
+      const inputs: readonly EventInput[] = Array.isArray(input) ? input : [input as EventInput]
+      const limits = { maxPayloadBytes, serialize, notice, context: traceHeaders?.() }
+      const events =
+        registry === undefined ? checkPlainEvents(inputs, limits) : await checkEvents(inputs, limits, registry)
+      for (const event of events) {
+        const message = registry && separateTopicsNotice(registry, event)
+        if (message !== undefined) notice(message)
+      }
+      writtenSlots.wrote(tx, events)
+      const opened = session instanceof Promise ? await session : session
+      if (!turn.isFirst) await turn.earlierCalls()
+      turn.requireSameTransaction()
+      const writing = enqueueEvents(opened, names, events, { ...given, serializeWrites, notice, turn })
+      warnIfCursorBlocks(watchedOf(tx), writing, notice)
+      const enqueued = await writing
+      return Array.isArray(input) ? enqueued : (enqueued[0] as Enqueued)
+    } finally {
+      turn.end()
     }
-    writtenSlots.wrote(tx, events)
-    const opened = session instanceof Promise ? await session : session
-    const writing = enqueueEvents(opened, names, events, { ...given, serializeWrites, notice })
-    warnIfCursorBlocks(watchedOf(tx), writing, notice)
-    const enqueued = await writing
-    return Array.isArray(input) ? enqueued : (enqueued[0] as Enqueued)
   }
 
   async function close(): Promise<void> {

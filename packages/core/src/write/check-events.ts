@@ -43,7 +43,8 @@ function allOrNone(outcomes: readonly CheckedEvent[]): NewEvent[] {
   const causes: unknown[] = []
   for (const [index, checked] of outcomes.entries()) {
     if ('event' in checked) events.push(checked.event)
-    else problems.push(...checked.problems.map((problem) => ({ ...problem, index })))
+    // A spread of very many problems would overflow the stack.
+    else for (const problem of checked.problems) problems.push({ ...problem, index })
     if ('cause' in checked) causes.push(checked.cause)
   }
   if (problems.length === 0) return events

@@ -1,5 +1,13 @@
 import { type Begin, beginner } from './library-transaction.ts'
-import { isPgPool, type PgPool, tolerateBreaks } from './pg-pool.ts'
+import {
+  giveBack,
+  isPgPool,
+  noteReadOnly,
+  type PgPool,
+  type PgPoolClient,
+  takeClient,
+  tolerateBreaks,
+} from './pg-pool.ts'
 
 /** The internals of a Drizzle database or transaction that are used. */
 export interface Parts {
@@ -13,8 +21,9 @@ export const changed = (original: object, members: object): object =>
   Object.assign(Object.create(original) as object, members)
 
 /**
- * Drizzle never releases a client of pg whose BEGIN failed. So it takes the client from a pool that remembers it. Drizzle also does
- * not listen for the errors of that client, so a broken connection would end the process.
+ * Drizzle never releases a client of pg whose BEGIN failed, and releases a read-only client as if it were sound. So it takes the client
+ * from a pool that remembers it, and gives it back as we do. Drizzle also does not listen for the errors of that client, so a broken
+ * connection would end the process.
  */
 export function beginOn<Tx>(given: object): Begin<Tx> {
   // The result of `withReplicas` passes its transactions on.
@@ -23,10 +32,15 @@ export function beginOn<Tx>(given: object): Begin<Tx> {
   const pool = session?.client
   if (session === undefined || !isPgPool(pool)) return beginner(given, 'transaction')
   return async (work) => {
-    const held: { release?: (destroy: true) => void } = {}
+    let held: PgPoolClient | undefined
     async function connect(): Promise<object> {
-      const client = await (pool as PgPool).connect()
-      held.release = client.release.bind(client)
+      const client = (held = await takeClient(pool as PgPool))
+      // eslint-disable-next-line @typescript-eslint/unbound-method -- The method goes back to the same client.
+      const { release } = client
+      client.release = (destroy) => {
+        held = undefined
+        giveBack(Object.assign(client, { release }), destroy ? 'broken' : 'sound')
+      }
       return client
     }
     const lending = changed(db, { session: changed(session, { client: changed(pool, { connect }) }) })
@@ -35,16 +49,14 @@ export function beginOn<Tx>(given: object): Begin<Tx> {
       return await beginner<Tx>(
         lending,
         'transaction',
-      )((tx) => {
-        delete held.release
-        return work(tx)
-      })
+      )((tx) =>
+        work(tx).catch((error: unknown) => {
+          if (held !== undefined) noteReadOnly(held, error)
+          throw error
+        }),
+      )
     } finally {
-      try {
-        held.release?.(true)
-      } catch {
-        // This version of Drizzle has released it.
-      }
+      held?.release(true)
       stopTolerating()
     }
   }

@@ -1,5 +1,6 @@
 import { OutboxError } from '../../contract/errors.ts'
-import type { SqlClient, SqlSession } from '../../contract/sql-client.ts'
+import type { SqlClient } from '../../contract/sql-client.ts'
+import type { ReusedSession } from '../connection/open-transactions.ts'
 import type { KyselyTransaction } from './from-kysely.ts'
 import { guardKysely, kyselyQuery } from './guard-kysely.ts'
 import { guardedSession, refuseSwallowed } from './guarded-session.ts'
@@ -107,12 +108,13 @@ function transactionOf(em: AnyVersion): KnexTransaction | Controlled | undefined
 
 const isKnex = (trx: object): trx is KnexTransaction => 'isCompleted' in trx
 
-function session(tx: AnyVersion): SqlSession {
+function session(tx: AnyVersion): ReusedSession {
   if (typeof (tx as Partial<AnyVersion> | null | undefined)?.isInTransaction !== 'function')
     throw notATransaction(calls, 'something that is not an entity manager')
   const trx = transactionOf(tx)
   if (trx === undefined) throw notInTransaction(calls)
-  return isKnex(trx) ? knexSession(trx, calls) : guardedSession(kyselyQuery(trx), calls)
+  const inTransaction = isKnex(trx) ? knexSession(trx, calls) : guardedSession(kyselyQuery(trx), calls)
+  return { ...inTransaction, currentTransaction: () => trx }
 }
 
 async function check(em: AnyVersion): Promise<void> {

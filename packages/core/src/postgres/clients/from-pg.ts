@@ -2,12 +2,23 @@ import { OutboxError } from '../../contract/errors.ts'
 import { unlessCursorBlocks } from '../connection/forgotten-cursor.ts'
 import { behindHandle } from '../connection/handle.ts'
 import type { SqlClient, SqlSession } from '../../contract/sql-client.ts'
+import type { ReusedSession } from '../connection/open-transactions.ts'
 import { sqlState } from '../connection/sql-state.ts'
 import { guardPg } from './guard-pg.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { saysConnectionLost } from './lost-connection.ts'
 import { openCursors, pgCursors } from './pg-cursors.ts'
-import { connectPg, giveBack, isPgPool, type PgPool, type PgPoolClient, takeClient, tolerateBreaks } from './pg-pool.ts'
+import { currentTransactionOn } from './pg-driver.ts'
+import {
+  connectPg,
+  giveBack,
+  isPgPool,
+  noteReadOnly,
+  type PgPool,
+  type PgPoolClient,
+  takeClient,
+  tolerateBreaks,
+} from './pg-pool.ts'
 import { knownStatus, type PgClient, queryPg, runPg } from './pg-statement.ts'
 import { type Calls, failedTransaction, notATransaction, notInTransaction, swallowedFailure } from './refusals.ts'
 import { inScope, revocableBy } from './scope.ts'
@@ -74,6 +85,9 @@ export function fromPg<P extends PgPool>(pool: P): SqlClient<PgClient, PgPool | 
       let state: 'sound' | 'broken' = 'broken'
       try {
         return await inTransaction(client, work, whole, ending, () => (state = 'sound'))
+      } catch (error) {
+        noteReadOnly(client, error)
+        throw error
       } finally {
         giveBack(client, state)
       }
@@ -93,7 +107,7 @@ function refuseNoClient(tx: PgClient): void {
  * A statement sent in the same tick as the session request is ahead of the caller's next statement. So it is in the
  * transaction if the client reports an open one and has nothing in flight. Any other statement needs the guard.
  */
-function sessionOn(tx: PgClient): SqlSession {
+function sessionOn(tx: PgClient): ReusedSession {
   const status = knownStatus(behindHandle(tx))
   if (status === 'E') throw failedTransaction()
   if (status === 'I') throw notInTransaction(calls)
@@ -104,6 +118,7 @@ function sessionOn(tx: PgClient): SqlSession {
     prompt = false
   })
   return {
+    currentTransaction: () => currentTransactionOn(behindHandle(tx)),
     async run(statement) {
       if (!prompt) return (guarded ??= guardedSession(textQuery(tx), calls, tx)).run(statement)
       prompt = false

@@ -1,17 +1,18 @@
 import { OutboxError } from '../../contract/errors.ts'
-import type { RowSet, SqlSession, Statement } from '../../contract/sql-client.ts'
+import type { RowSet, Statement } from '../../contract/sql-client.ts'
 import { noop } from '../../kit/waits.ts'
 import { behindHandle } from '../connection/handle.ts'
+import type { ReusedSession } from '../connection/open-transactions.ts'
 import { sqlState } from '../connection/sql-state.ts'
 import { guardedStatement, markingStatement, markStatement, readRecord } from './guarded-statement.sql.ts'
 import { asParameter } from './array-literal.ts'
-import { asPgDriver, countBoundaries, isKnownToBeSound, stateParameter } from './pg-driver.ts'
+import { asPgDriver, countBoundaries, currentTransactionOn, isKnownToBeSound, stateParameter } from './pg-driver.ts'
 import { type Calls, explainStatement, hasCode, notInTransaction, swallowedFailure } from './refusals.ts'
 
 /** Runs a statement in the user's transaction and returns the only column of its rows, which is text. */
 export type TextQuery = (text: string, values: readonly unknown[], directName?: string) => Promise<readonly unknown[]>
 
-export interface GuardedSession extends SqlSession {
+export interface GuardedSession extends ReusedSession {
   /** Resolves with true if the driver knows that the transaction in which this session began is still open, and can commit. */
   isKnownToBeIntact?(): Promise<boolean>
 }
@@ -58,6 +59,7 @@ export function guardedSession(query: TextQuery, calls: Calls, client?: unknown)
       return send(guardedStatement(statement)).catch(refuse)
     },
     ...(driver && {
+      currentTransaction: () => currentTransactionOn(driver),
       isKnownToBeIntact: async () => (await isKnownToBeSound(driver)) && countBoundaries(driver) === boundaries,
     }),
   }

@@ -60,6 +60,27 @@ export function stateParameter(driver: PgDriver): { wasSent: boolean; toPostgres
 /** This is module state, because all outboxes and consumers of a pool use the same connections. */
 const boundariesOf = new WeakMap<object, number>()
 
+const transactionsOf = new WeakMap<object, { current: object }>()
+
+/** Returns an object that is replaced whenever a transaction of this client of pg has ended. Undefined for any other client. */
+export function currentTransactionOn(
+  client: PgClient & { readonly connection?: Partial<EventEmitter> },
+): object | undefined {
+  const { connection } = client
+  if (connection?.prependListener === undefined) return undefined
+  const known = transactionsOf.get(connection)
+  if (known !== undefined) return known.current
+  const added = { current: {} }
+  transactionsOf.set(connection, added)
+  let wasOpen = client.getTransactionStatus?.() !== 'I'
+  // It goes before the listener of pg, whose callbacks may already begin the next transaction.
+  connection.prependListener('readyForQuery', ({ status }: { readonly status: string }) => {
+    if (wasOpen && status === 'I') added.current = {}
+    wasOpen = status !== 'I'
+  })
+  return added.current
+}
+
 /** Returns a number that rises whenever the connection begins or ends a transaction, or rolls back to a savepoint. */
 export function countBoundaries({ connection }: PgDriver): number {
   if (!boundariesOf.has(connection)) {

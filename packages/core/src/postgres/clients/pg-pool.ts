@@ -1,6 +1,7 @@
 import type { EventEmitter } from 'node:events'
 import type { SqlConnection } from '../../contract/sql-client.ts'
 import { noop } from '../../kit/waits.ts'
+import { sqlState } from '../connection/sql-state.ts'
 import { ownedPgConnection, type PgConnection } from './pg-connection.ts'
 
 /** The part of a `pg` pool that is used. */
@@ -107,6 +108,7 @@ export function takeClient(pool: PgPool): Promise<PgPoolClient> {
   return new Promise((resolve, reject) => {
     const taken = (client: PgPoolClient): void => {
       client.on('error', noop)
+      watchReadOnly(client)
       resolve(client)
     }
     const given: unknown = (pool as { connect(callback: TakeClient): unknown }).connect((error, client) => {
@@ -119,10 +121,28 @@ export function takeClient(pool: PgPool): Promise<PgPoolClient> {
   })
 }
 
-/** Returns a client of `takeClient`. The pool closes a broken one. */
+/** For each client that was ever taken, whether the server has refused a write because its session is read-only. */
+const isReadOnly = new WeakMap<PgPoolClient, boolean>()
+
+/** It reads the errors as the server sends them, because a library or the application may wrap, replace or swallow them. */
+function watchReadOnly(client: PgPoolClient & { readonly connection?: Pick<EventEmitter, 'on'> }): void {
+  if (isReadOnly.has(client)) return
+  isReadOnly.set(client, false)
+  client.connection?.on('errorMessage', (error) => noteReadOnly(client, error))
+}
+
+/** pg-native does not show the server's messages, so a transaction also passes its own error on. */
+export function noteReadOnly(client: PgPoolClient, error: unknown): void {
+  if (sqlState(error) === '25006') isReadOnly.set(client, true)
+}
+
+/**
+ * Returns a client of `takeClient`. The pool closes a broken one, and a read-only one. A session on the old primary of a switchover
+ * stays read-only, and never becomes idle, because the pool lends its latest connection first.
+ */
 export function giveBack(client: PgPoolClient, state: 'sound' | 'broken'): void {
   client.removeListener('error', noop)
-  client.release(state === 'broken')
+  client.release(state === 'broken' || isReadOnly.get(client) === true)
 }
 
 /** A client of a single connection has a transaction status, and its connect returns nothing. */

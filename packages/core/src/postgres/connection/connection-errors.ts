@@ -19,6 +19,10 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   ],
   [/^(E[A-Z]+ open|EISDIR read):/, 'Correct the file in sslrootcert, sslcert or sslkey of the address'],
   [
+    /^(CERT_HAS_EXPIRED|CERT_NOT_YET_VALID|ERR_TLS_CERT_ALTNAME_INVALID) /,
+    "Check the dates and the host names in the database's certificate, and the host of the address",
+  ],
+  [
     /^(\w*SELF_SIGNED_CERT\w*|UNABLE_TO_\w+|CERT_\w+|INVALID_(CA|PURPOSE)|ERR_TLS_CERT_\w+) /,
     "The database's certificate is not trusted. Add sslrootcert=FILE to the address, or sslmode=no-verify to encrypt without checking it",
   ],

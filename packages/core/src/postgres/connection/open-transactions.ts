@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { OutboxError } from '../../contract/errors.ts'
 import { unlessCursorBlocks } from './forgotten-cursor.ts'
 import { behindHandle, resultOf, watchedOf } from './handle.ts'
-import type { SqlClient } from '../../contract/sql-client.ts'
+import type { SqlClient, SqlSession } from '../../contract/sql-client.ts'
 import { noop } from '../../kit/waits.ts'
 
 /** A transaction or savepoint whose work is running. */
@@ -97,6 +97,18 @@ export function keepOpenFor<T>(tx: unknown, enqueue: Promise<T>): Promise<T> {
   // The transaction reports a failure that was not awaited. It must not appear a second time as unhandled.
   void Promise.prototype.then.call(call, undefined, noop)
   return call
+}
+
+/** A session on a handle that the application may use for one transaction after another, such as a client of pg. */
+export interface ReusedSession extends SqlSession {
+  /** Returns an object that stands for the transaction that is open now, if the library shows that. */
+  currentTransaction?(): object | undefined
+}
+
+/** Returns an object that stands for the transaction of `tx`, for a session that does not know its `currentTransaction`. */
+export function transactionOf(tx: unknown): object {
+  const level = levelOf(tx)
+  return level?.root ?? level ?? (Object(behindHandle(tx)) as object)
 }
 
 /** The slots that the transaction of `tx` has written to. Undefined if the application has begun it with its library. */

@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { z } from 'zod'
+import { createOutbox, defineEvents } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { event, type Features, type OpenLibrary, openShop, type Shop } from './library.ts'
 
@@ -47,6 +49,38 @@ export function transactionPromises(open: OpenLibrary, { savepoints, isUnguarded
       await Promise.all(keys.map((key) => shop.outbox.enqueue(tx, { ...event, key })))
     })
     expect(await shop.take()).toMatchObject({ events: 20 })
+  })
+
+  it.each(ways)('have the order of the calls in %s, however long each check takes', async (_, begin) => {
+    const slow = gate()
+    const events = defineEvents(
+      {
+        quick: { key: String, schema: z.number() },
+        slow: { key: String, schema: z.number().refine(() => slow.opened.then(() => true)) },
+      },
+      { topic: 'orders' },
+    )
+    await using typed = createOutbox({ client: shop.library.client, events })
+    const of = (type: 'quick' | 'slow', payload: number) => ({ type, payload })
+    await begin(async (tx) => {
+      const calls = Promise.allSettled([
+        typed.enqueue(tx, [of('quick', 1), of('quick', 2)]),
+        typed.enqueue(tx, of('quick', 3)),
+        typed.enqueue(tx, of('slow', 4)),
+        typed.enqueue(tx, of('quick', 'refused' as never)),
+        typed.enqueue(tx, of('quick', 5)),
+        shop.outbox.enqueue(tx, { ...event, payload: 6 }),
+      ])
+      // The calls that do not wait for the slow check have sent their statements before this one.
+      await shop.library.run(tx, 'select 1')
+      slow.open()
+      expect((await calls).filter(({ status }) => status === 'rejected')).toHaveLength(1)
+    })
+    const { rows } = await shop.admin.query(
+      `select array_agg(convert_from(payload, 'UTF8')::int order by id) payloads from outbox.events`,
+    )
+    await shop.take()
+    expect(rows).toEqual([{ payloads: [1, 2, 3, 4, 5, 6] }])
   })
 
   it('a statement that has started and is not awaited is part of outbox.transaction', async () => {
