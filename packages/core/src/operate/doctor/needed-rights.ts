@@ -1,4 +1,5 @@
 import type { RecordAccess } from '../../postgres/schema/inbox-record.sql.ts'
+import { type LackingRight, type PublicRight, publicRights } from '../../postgres/schema/public-rights.sql.ts'
 import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
 import { type Names, quoteIdentifier } from '../../postgres/schema/names.ts'
 import { grantRightsSql, type RoleRights } from './role-rights.sql.ts'
@@ -31,6 +32,11 @@ const ofOutbox: Readonly<Record<RoleUse['use'], readonly Access[]>> = {
 
 export function neededRights(use: RoleUse['use'], terms: Vocabulary): readonly Access[] {
   return terms.isInbox && runsRelay(use, terms) ? replicaAccesses({ retainPublishedMs: 0 }) : ofOutbox[use]
+}
+
+export function usedPublicRights(use: RoleUse['use'], terms: Vocabulary): readonly PublicRight[] {
+  if (terms.isInbox && runsRelay(use, terms)) return publicRights.replica
+  return use === 'consumer' ? [] : publicRights[use]
 }
 
 /** Optional: they let a relay and the doctor see a sequence that is behind its table. */
@@ -68,6 +74,27 @@ export function judgeRights(
   return [{ severity: 'info', what: text, evidence: { role, use, sequences }, fix }]
 }
 
+export function judgePublicRights(
+  use: RoleUse['use'],
+  lacking: readonly LackingRight[],
+  asked: 'by name' | 'by default',
+): Found[] {
+  const role = lacking[0]?.role
+  if (role === undefined) return []
+  const lacks = lacking.map(({ privilege, name }) => `${privilege} on ${name}`)
+  const grants = lacking.map(
+    ({ privilege, object }) => `grant ${privilege.toLowerCase()} on ${object} to ${quoteIdentifier(role)}`,
+  )
+  return [
+    {
+      severity: asked === 'by name' && lacking.some(({ isOptional }) => isOptional !== true) ? 'error' : 'info',
+      what: `The role ${role} lacks rights that every role usually has, as after a restore without grants: ${lacks.join('; ')}.`,
+      evidence: { role, use, lacks },
+      fix: sql(...grants),
+    },
+  ]
+}
+
 /** An operator of an inbox needs these rights only for `verify` and `repair`. */
 export const rightsToVerify: readonly Access[] = [{ table: 'processed_events', privileges: ['SELECT'] }]
 
@@ -87,10 +114,13 @@ export function judgeRightsToVerify(names: Names, rights: RoleRights, asked: 'by
 }
 
 /** This is only a warning, because a consumer also receives and handles events without these permissions. */
-export function judgeRecordAccess(role: string, { access, grant }: { access: RecordAccess; grant: string }): Found[] {
+export function judgeRecordAccess(
+  role: string,
+  { access, grants }: { access: RecordAccess; grants: readonly string[] },
+): Found[] {
   if (access !== 'read-only') return []
-  const what = `The role ${role} may not write the tables sources and positions, so its consumer cannot record where it began and how far it has read.`
-  return [{ severity: 'warning', what, evidence: { role, tables: ['sources', 'positions'] }, fix: sql(grant) }]
+  const what = `The role ${role} lacks rights on the record of the inbox, so its consumer cannot record where it began and how far it has read.`
+  return [{ severity: 'warning', what, evidence: { role, tables: ['sources', 'positions'] }, fix: sql(...grants) }]
 }
 
 /** A relay refuses to start then. Other roles may see only their tenant on purpose. */

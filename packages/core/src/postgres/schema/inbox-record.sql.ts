@@ -26,24 +26,30 @@ export type Beginning = 'oldest' | 'time' | 'position' | 'unknown'
 /** The column `came_by` of an event that was stored late. It is null for an event that the broker delivered in the usual way. */
 export type CameBy = 'replay' | 'repair'
 
-/** Whether the inbox has its record, and whether a role may write the tables `sources` and `positions`. */
+/** Whether the inbox has its record, and whether a role may read all of it and write the tables `sources` and `positions`. */
 export type RecordAccess = 'missing' | 'read-only' | 'writable'
 
 /** Parameters: $1 the schema, $2 the role or null for the current role. It reads only the catalog. Locks: none. */
 export function recordAccessStatement(names: Names, role: string | null = null): Statement {
   const checked = 'coalesce($2::name, current_user)'
   const may = (privilege: string): string => `has_table_privilege(${checked}, c.oid, '${privilege}')`
-  const text = `select case when count(*) < 2 then 'missing'
-    when bool_and(${may('select')} and ${may('insert')} and ${may('update')})
-    then 'writable' else 'read-only' end,
-  format('grant select, insert, update on %1$I.sources, %1$I.positions to %2$I', $1::text, ${checked})
-from pg_class c join pg_namespace n on n.oid = c.relnamespace where n.nspname = $1::text and c.relname in ('sources', 'positions')`
+  const text = `with tables as (
+  select relname, is_written, case when is_written then ${may('select')} and ${may('insert')} and ${may('update')}
+    else has_any_column_privilege(${checked}, c.oid, 'select') end is_granted
+  from pg_class c join pg_namespace n on n.oid = c.relnamespace, lateral (select relname in ('sources', 'positions')) written(is_written)
+  where n.nspname = $1::text and relname in ('sources', 'positions', 'record', 'deployments', 'received_kinds'))
+select case when count(*) filter (where is_written) < 2 then 'missing' when bool_and(is_granted) then 'writable' else 'read-only' end,
+  format('grant select, insert, update on %1$I.sources, %1$I.positions to %2$I', $1::text, ${checked}),
+  'grant select on ' || string_agg(format('%I.%I', $1::text, relname), ', ' order by relname) filter (where not is_written and not is_granted)
+    || format(' to %I', ${checked})
+from tables`
   return { text, values: [names.schema, role] }
 }
 
-/** `grant` is the statement that makes the record writable. */
-export function readRecordAccess(rows: readonly Row[]): { access: RecordAccess; grant: string } {
-  return { access: rows[0]?.[0] as RecordAccess, grant: rows[0]?.[1] as string }
+/** `grants` are the statements that make the record writable. */
+export function readRecordAccess(rows: readonly Row[]): { access: RecordAccess; grants: string[] } {
+  const [access, ...grants] = rows[0] ?? []
+  return { access: access as RecordAccess, grants: grants.filter((grant) => typeof grant === 'string') }
 }
 
 /** The key of the advisory lock that all inserts into an inbox share, and that a transaction which moves events takes alone. */

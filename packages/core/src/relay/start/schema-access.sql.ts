@@ -44,12 +44,13 @@ export function replicaAccesses(needs: RelayNeeds): readonly Access[] {
   ]
 }
 
-/** What a role lacks on one table. */
+/** What a role lacks on one table or function. */
 export interface Obstacle {
+  /** The object as GRANT names it, so a function begins with that word. */
   readonly table: string
   readonly role: string
   /** What the role may not do. */
-  readonly denied: readonly Privilege[]
+  readonly denied: readonly (Privilege | 'EXECUTE')[]
   /** What the role may do, but perhaps not with every row, because of row-level security. */
   readonly hidden: readonly Privilege[]
 }

@@ -1,0 +1,86 @@
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import type { Names } from './names.ts'
+
+// The migrations, or the defaults of PostgreSQL, give these rights to every role. A restore without grants loses those on tables.
+// It also loses those on functions if the default privileges of the database give new functions to no role.
+
+/** The right to read a table, or to call a function. */
+export interface PublicRight {
+  readonly kind: 'table' | 'function'
+  readonly name: string
+  /** Whether a role can do its usual work without this right. */
+  readonly isOptional?: true
+}
+
+const tables = (...list: readonly string[]): PublicRight[] => list.map((name) => ({ kind: 'table', name }))
+
+/** A constraint calls this function for each insert and each update of an event. */
+const checkEvent: PublicRight = { kind: 'function', name: 'check_event' }
+const moveToEnd: PublicRight = { kind: 'function', name: 'move_to_end' }
+
+/** A replica cannot store any message without this right. */
+export const purgedTopics: PublicRight = { kind: 'table', name: 'purged_topics' }
+
+/** The rights that each kind of role uses. Those that a replica needs for its record are in `recordAccessStatement`. */
+export const publicRights: Readonly<Record<'writer' | 'relay' | 'replica' | 'operator', readonly PublicRight[]>> = {
+  writer: [
+    checkEvent,
+    { kind: 'function', name: 'enqueue', isOptional: true },
+    { kind: 'function', name: 'lock_keys', isOptional: true },
+  ],
+  relay: [checkEvent],
+  replica: [
+    checkEvent,
+    moveToEnd,
+    { kind: 'function', name: 'claim_event', isOptional: true },
+    purgedTopics,
+    ...tables('citus_commits', 'citus_probe'),
+  ],
+  operator: [checkEvent, moveToEnd, purgedTopics, ...tables('record', 'sources', 'deployments', 'received_kinds')],
+}
+
+/**
+ * Lists which of these rights a role lacks. It leaves out tables and functions that the schema does not have.
+ *
+ * Parameters: $1 the schema, $2 the role or null for the current role, then one entry per right: $3 kinds, $4 names.
+ * It reads only the catalog, which every role may. Locks: none.
+ *
+ * These tables are not in `obstaclesStatement`, because a start also refuses its tables for row-level security or for being on Citus.
+ */
+export function lackingPublicRightsStatement(
+  names: Names,
+  role: string | null,
+  rights: readonly PublicRight[],
+): Statement {
+  const checked = 'coalesce($2::name, current_user)'
+  const text = `select given.name, ${checked}::text
+from unnest($3::text[], $4::text[]) given(kind, name) join pg_namespace n on n.nspname = $1::text
+where case given.kind
+  when 'table' then exists (select from pg_class c
+    where c.relname = given.name::name and c.relnamespace = n.oid and not has_any_column_privilege(${checked}, c.oid, 'SELECT'))
+  else exists (select from pg_proc p
+    where p.proname = given.name::name and p.pronamespace = n.oid and not has_function_privilege(${checked}, p.oid, 'EXECUTE')) end`
+  return { text, values: [names.schema, role, rights.map(({ kind }) => kind), rights.map(({ name }) => name)] }
+}
+
+/** A right that a role lacks, in the words of a GRANT. */
+export interface LackingRight extends PublicRight {
+  readonly role: string
+  readonly privilege: 'SELECT' | 'EXECUTE'
+  readonly object: string
+}
+
+export function readLackingPublicRights(
+  names: Names,
+  rows: readonly Row[],
+  rights: readonly PublicRight[],
+): LackingRight[] {
+  return rights.flatMap((right): LackingRight[] => {
+    const role = rows.find(([name]) => name === right.name)?.[1]
+    if (typeof role !== 'string') return []
+    const object = `${names.quotedSchema}.${right.name}`
+    return right.kind === 'table'
+      ? [{ ...right, role, privilege: 'SELECT', object }]
+      : [{ ...right, role, privilege: 'EXECUTE', object: `function ${object}` }]
+  })
+}
