@@ -8,6 +8,17 @@ export const exceptions: readonly Exception[] = [
     kind: 'corrected wrong result',
     reason: 'Its own `erase` already failed with the documented grants, which lacked UPDATE on `failures`.',
   },
+  {
+    release: '25247fff',
+    guard: 'tests',
+    names: ['packages/relay-http/test/deliveries.test.ts: a delivery > by TLS needs a certificate that is trusted'],
+    kind: 'wording',
+    checkedBy: {
+      file: 'packages/relay-http/test/deliveries.test.ts',
+      title: 'by TLS needs a certificate that is trusted',
+    },
+    reason: 'The advice was `tls.ca`, which removes the public authorities for all other endpoints.',
+  },
 ]
 
 export function exceptionsOf(commit: string, guard: Guard): Exception[] {

@@ -1,4 +1,5 @@
 import { STATUS_CODES } from 'node:http'
+import type { SecureContextOptions } from 'node:tls'
 import type { Failure, FailureKind } from '@inorder/core'
 
 /** What a receiver answered. */
@@ -90,12 +91,27 @@ export function ofKeyAlone(failure: Failure): Failure {
 }
 
 /** What a missing answer means for its event. */
-export function failureOfSilence({ connected, cause }: Silence, destination: string): Failure {
+export function failureOfSilence(
+  { connected, cause }: Silence,
+  destination: string,
+  tls?: SecureContextOptions,
+): Failure {
   if (!connected) {
-    const untrusted = /CERT|UNABLE_TO_VERIFY/.test(String((cause as { code?: unknown } | null)?.code))
-    const what = `Cannot connect to ${destination}${untrusted ? '. The certificate is not trusted: give its authority in tls.ca' : ''}`
+    const what = `Cannot connect to ${destination}${authorityAdvice(cause, tls)}`
     return { kind: 'unavailable', destination, cause: new Error(what, { cause }) }
   }
   const timedOut = cause instanceof RequestTimeoutError ? { timedOut: true } : {}
   return { kind: 'unknown', destination, ...timedOut, cause: new Error(`No answer from ${destination}`, { cause }) }
+}
+
+/** No authority helps with an expired certificate or a wrong host name. The error of Node.js explains those. */
+function authorityAdvice(cause: unknown, tls: SecureContextOptions | undefined): string {
+  if (
+    !/SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_UNTRUSTED/.test(String((cause as { code?: unknown } | null)?.code))
+  )
+    return ''
+  // The option `ca` replaces all other authorities for every endpoint, also those of the variable.
+  return tls?.ca === undefined
+    ? '. The certificate is not trusted: if it has a private authority, add that authority to the file that NODE_EXTRA_CA_CERTS names, and restart'
+    : '. The certificate is not trusted: add its authority to tls.ca, because that option replaces the public authorities'
 }

@@ -68,8 +68,9 @@ export interface HttpPublisherOptions {
    */
   readonly allowAddresses?: readonly string[]
   /**
-   * The options of `node:tls` for every connection. Set `ca` to trust a private certificate authority, or `cert` and `key`
-   * to send a client certificate. Default: the settings of Node.js.
+   * The options of `node:tls` for every connection. Set `cert` and `key` to send a client certificate. `ca` replaces the public
+   * authorities for all endpoints, so add a private authority with the variable `NODE_EXTRA_CA_CERTS` instead.
+   * Default: the settings of Node.js.
    */
   readonly tls?: SecureContextOptions
 }

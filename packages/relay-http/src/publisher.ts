@@ -122,7 +122,7 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     }
     const outcome = await connection.turns.take(destination, () => limited(connection, [signal], send), turn)
     if (outcome === undefined) return withoutTurn(destination, signal.reason)
-    if (!('status' in outcome)) return failureOfSilence(outcome, destination)
+    if (!('status' in outcome)) return failureOfSilence(outcome, destination, settings.tls)
     const failure = failureOfAnswer(outcome, destination)
     if (failure === undefined) {
       gateways.accepted(destination)

@@ -103,7 +103,7 @@ describe('a delivery', () => {
     const receiver = await receiverFor({ cert, key })
     const { failure } = await publish(await publisherFor(receiver.url))
     expect(failure).toMatchObject({ kind: 'unavailable', cause: { cause: { code: 'DEPTH_ZERO_SELF_SIGNED_CERT' } } })
-    expect(String(failure?.cause)).toContain('authority in tls.ca')
+    expect(String(failure?.cause)).toContain('NODE_EXTRA_CA_CERTS')
     expect(receiver.requests).toEqual([])
     expect(await publish(await publisherFor(receiver.url, { tls: { ca: cert } }))).toMatchObject({ acknowledged: 1 })
   })

@@ -69,3 +69,24 @@ describe('a request without an answer', () => {
     expect(failureOfSilence({ connected: true, cause }, place)).toMatchObject({ kind: 'unknown', cause: { cause } })
   })
 })
+
+describe('the advice for a certificate', () => {
+  const textOf = (code: string, tls?: { ca: string }): string =>
+    String(failureOfSilence({ connected: false, cause: { code } }, place, tls).cause)
+
+  it.each(['DEPTH_ZERO_SELF_SIGNED_CERT', 'UNABLE_TO_VERIFY_LEAF_SIGNATURE', 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY'])(
+    'adds an authority after %s, and removes none',
+    (code) => {
+      expect(textOf(code)).toContain('NODE_EXTRA_CA_CERTS')
+      expect(textOf(code)).not.toContain('tls.ca')
+    },
+  )
+
+  it('names tls.ca if that option is set, because Node.js then ignores NODE_EXTRA_CA_CERTS', () => {
+    expect(textOf('SELF_SIGNED_CERT_IN_CHAIN', { ca: 'PEM' })).toContain('add its authority to tls.ca')
+  })
+
+  it.each(['CERT_HAS_EXPIRED', 'ERR_TLS_CERT_ALTNAME_INVALID'])('names no authority after %s', (code) => {
+    expect(textOf(code)).toBe(`Error: Cannot connect to ${place}`)
+  })
+})

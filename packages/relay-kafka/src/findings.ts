@@ -51,16 +51,21 @@ export interface FittingOptions {
 /** A consumer that is down overnight must find its events in the morning. */
 const leastRetentionMs = 24 * 60 * 60 * 1000
 
+/** The doctor hides what looks like a secret, such as the word after "tokens:" or "basic ". So a comma follows the topic's name. */
+function aboutTopic(topic: string, what: string): string {
+  return `In the topic ${topic}, ${what}`
+}
+
 /** Reports unsafe settings of a topic, and those that do not fit the publisher's options. */
 export function findingsOf(topic: TopicSettings, { maxEventBytes, partitions }: FittingOptions): Finding[] {
   const findings: Finding[] = []
   const add = (severity: Finding['severity'], what: string, fix: string): void =>
-    void findings.push({ severity, what: `${topic.topic}: ${what}`, fix })
+    void findings.push({ severity, what: aboutTopic(topic.topic, what), fix })
   const { config = {}, leastReplicas } = topic
   if (topic.config === undefined)
     add(
       'warning',
-      'its settings may not be read, so they are not checked',
+      'the settings may not be read, so they are not checked',
       'Grant the user DescribeConfigs on the topic',
     )
   const inSync = Number(config['min.insync.replicas'] ?? Number.NaN)
@@ -68,7 +73,11 @@ export function findingsOf(topic: TopicSettings, { maxEventBytes, partitions }: 
   if (topic.withoutLeader > 0)
     add('error', `${topic.withoutLeader} partitions have no leader`, 'Start the brokers that hold them')
   if (leastReplicas < 2) {
-    add('warning', 'one replica: acknowledged events are lost with its broker', 'Use a replication factor of 3')
+    add(
+      'warning',
+      'a partition has only one replica: acknowledged events are lost with its broker',
+      'Use a replication factor of 3',
+    )
   } else if (inSync < 2) {
     const what = `min.insync.replicas is ${inSync}: an acknowledgement can mean one replica`
     add('warning', what, 'Set min.insync.replicas to 2 on the topic')
@@ -97,7 +106,7 @@ export function findingsOf(topic: TopicSettings, { maxEventBytes, partitions }: 
     add('warning', `max.message.bytes is ${maxMessage}, below maxEventBytes (${maxEventBytes})`, fix)
   }
   if (partitions !== undefined && partitions > topic.partitions) {
-    const what = `it has ${topic.partitions} partitions, fewer than the option partitions (${partitions}): it accepts no event`
+    const what = `there are ${topic.partitions} partitions, fewer than the option partitions (${partitions}): it accepts no event`
     add('error', what, 'Add partitions, or lower the option')
   }
   if (topic.partitionsBefore !== undefined)
@@ -119,7 +128,10 @@ export const howToAddPartitions =
 export function movedKeys({ topic, before, now }: GrownTopic): Finding {
   return {
     severity: 'warning',
-    what: `${topic}: partitions were added while events are published (${before} before, ${now} now): keys have moved, their order across the change is lost`,
+    what: aboutTopic(
+      topic,
+      `partitions were added while events are published (${before} before, ${now} now): keys have moved, their order across the change is lost`,
+    ),
     fix: howToAddPartitions,
   }
 }

@@ -328,7 +328,7 @@ describe('kafkaPublisher and kafkaReader', () => {
     const { ok, findings } = await publisher.check()
     await publisher.close()
     const found = findings.map(({ what }) => what)
-    expect(found).toContainEqual(expect.stringContaining(`${topic}: `))
+    expect(found).toContainEqual(expect.stringContaining(`topic ${topic}, `))
     expect(found.some((what) => what.includes(words))).toBe(true)
     expect(found).toHaveLength(Object.keys(settings).length + 1)
     expect(ok).toBe(settings['min.insync.replicas'] === undefined)
@@ -353,7 +353,7 @@ describe('kafkaPublisher and kafkaReader', () => {
     const { findings } = await publisher.check()
     await publisher.close()
     const of = (topic: string): string[] =>
-      findings.flatMap(({ what }) => (what.startsWith(`${topic}: `) ? [what] : []))
+      findings.flatMap(({ what }) => (what.includes(`topic ${topic}`) ? [what] : []))
     expect(of('orders')).toEqual([expect.stringContaining('one replica')])
     expect(of('unreadable')).toEqual([
       expect.stringContaining('may not be read'),

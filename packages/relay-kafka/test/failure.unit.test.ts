@@ -1,4 +1,5 @@
 import { createRequire } from 'node:module'
+import { errorText } from '@inorder/core/adapter'
 import { describe, expect, it } from 'vitest'
 import { answers, type Verdict } from '../src/answers.ts'
 import { topicFailure, verdictOf, verdictOfTries } from '../src/failure.ts'
@@ -137,6 +138,12 @@ describe('the settings of a topic', () => {
     const findings = findingsOf({ ...safe, ...changes }, options)
     expect(findings.map(({ what }) => what)).toEqual([expect.stringContaining(words)])
     expect(findings.every(({ fix }) => fix !== '')).toBe(true)
+  })
+
+  it.each(['payment-authorizations', 'plans-basic'])('keep every word when the doctor hides secrets: %s', (topic) => {
+    const findings = findingsOf({ ...safe, topic, leastReplicas: 1, partitionsBefore: 3 }, options)
+    const texts = findings.map(({ what }) => what)
+    expect(texts.map((text) => errorText(text))).toEqual(texts)
   })
 
   it('that allow only small records get advice with the option that enqueue checks', () => {

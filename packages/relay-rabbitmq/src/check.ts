@@ -62,12 +62,13 @@ async function findInServer(session: Session, settings: Settings, used: readonly
             'Check the load and the log of the server',
           ),
         ]
-      findings.push(error(`${what}: ${reasonOf(cause)}`, fix))
+      // No colon follows a name, because the doctor would take the next word for a secret if the name contains "token".
+      findings.push(error(`${what}. ${reasonOf(cause)}`, fix))
     }
   }
   for (const [where, { message }] of session.denials)
     findings.push(
-      error(`This user may not publish to ${where}: ${message}`, 'Grant the user the write permission on the exchange'),
+      error(`This user may not publish to ${where}. ${message}`, 'Grant the user the write permission on the exchange'),
     )
   return findings
 }

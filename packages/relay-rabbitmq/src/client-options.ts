@@ -8,6 +8,9 @@ type Values = Readonly<Record<string, unknown>>
 /** Seconds. At the server's default of 60 a dead connection is noticed after three minutes. */
 const heartbeatSeconds = 10
 
+/** The default of amqplib since 0.10.6. Earlier versions ask for 4,096 bytes, which RabbitMQ refuses since 4.1. */
+const frameBytes = 131_072
+
 /** What amqplib reads in the query of a URL. */
 const queryTable = {
   channelMax: 'passed',
@@ -57,16 +60,17 @@ export function heartbeatOf(url: Address): number {
   return given === null || given === undefined ? heartbeatSeconds : Number(given)
 }
 
-/** The address for amqplib, with a heartbeat and the current password. */
+/** The address for amqplib, with a heartbeat, a frame size and the current password. */
 export function addressNow(url: Address): Address {
   if (typeof url !== 'string') {
     // By name, because a spread would lose the getters of a class.
     const valueOf = (name: string): unknown => (name === 'password' ? passwordOf(url) : (url as Values)[name])
     const values = Object.keys(addressTable).map((name) => [name, valueOf(name)] as const)
-    return { ...Object.fromEntries(values), heartbeat: heartbeatOf(url) }
+    return { ...Object.fromEntries(values), frameMax: url.frameMax ?? frameBytes, heartbeat: heartbeatOf(url) }
   }
   const parsed = new URL(url)
   parsed.searchParams.set('heartbeat', String(heartbeatOf(url)))
+  if (!parsed.searchParams.has('frameMax')) parsed.searchParams.set('frameMax', String(frameBytes))
   return parsed.href
 }
 

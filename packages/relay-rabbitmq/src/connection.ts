@@ -82,8 +82,10 @@ async function connectTo(
   }
 }
 
-function adviceFor(code: string): string {
-  if (/CERT|UNABLE_TO_VERIFY/.test(code)) return 'The certificate is not trusted: give its authority in socket.ca'
+export function adviceFor(code: string): string {
+  if (/SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_UNTRUSTED/.test(code))
+    return 'The certificate is not trusted: give its authority in socket.ca'
+  if (/^(ERR_TLS_)?CERT_/.test(code)) return "Check the dates and the host names in the server's certificate"
   // No server has answered, so the password and TLS cannot be the cause.
   if (/^(ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|ETIMEDOUT)$/.test(code))
     return 'Check that RabbitMQ is running at that address of the option url'

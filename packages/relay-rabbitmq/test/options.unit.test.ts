@@ -1,7 +1,11 @@
+import { errorText } from '@inorder/core/adapter'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { addressOf } from '../src/connection.ts'
+import { inspect } from '../src/check.ts'
+import { addressNow } from '../src/client-options.ts'
+import { addressOf, adviceFor } from '../src/connection.ts'
 import { rabbitMqPublisher, rabbitMqReader, rabbitMqReceiver, type RabbitMqReceiverOptions } from '../src/index.ts'
 import { settingsOf } from '../src/options.ts'
+import type { Session } from '../src/session.ts'
 
 const url = 'amqp://rabbit.invalid'
 
@@ -48,4 +52,30 @@ test.each<[string[], unknown]>([
   expect(() => rabbitMqReceiver(options as RabbitMqReceiverOptions)).toThrow(
     expect.objectContaining({ code: 'OPTIONS_INVALID', message, problems }),
   )
+})
+
+describe('the size of frames', () => {
+  test('is one that RabbitMQ 4.1 accepts, whatever default amqplib has', () => {
+    expect(addressNow(url)).toContain('frameMax=131072')
+    expect(addressNow({ hostname: 'rabbit.invalid' })).toMatchObject({ frameMax: 131_072 })
+  })
+
+  test.each([0, 8192])('stays %i if the user has set that', (frameMax) => {
+    expect(addressNow(`${url}?frameMax=${frameMax}`)).toBe(`${url}?frameMax=${frameMax}&heartbeat=10`)
+    expect(addressNow({ frameMax })).toMatchObject({ frameMax })
+  })
+})
+
+test.each(['CERT_HAS_EXPIRED', 'ERR_TLS_CERT_ALTNAME_INVALID'])('no authority is advised after %s', (code) => {
+  expect(adviceFor(code)).not.toMatch(/authority|password/)
+})
+
+test('a finding keeps every word when the doctor hides secrets, although its exchange has the name of one', async () => {
+  const session = {
+    forget: () => undefined,
+    checkExchange: () => Promise.reject(new Error('NOT_FOUND')),
+    denials: new Map([['shop/tokens', new Error('ACCESS_REFUSED')]]),
+  } as unknown as Session
+  const findings = await inspect(session, settingsOf({ url, exchange: 'tokens' }), [])
+  expect(findings.map(({ what }) => errorText(what)).join()).toMatch(/NOT_FOUND.*ACCESS_REFUSED/)
 })

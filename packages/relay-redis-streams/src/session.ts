@@ -147,7 +147,9 @@ function isLate(cause: unknown): boolean {
 
 /** A side with TLS and one without cannot understand each other, and neither gets a reason. */
 function hintAt(cause: unknown, tls: boolean): string {
-  if (/CERT|UNABLE_TO_VERIFY/.test(String((cause as { code?: unknown } | null)?.code)))
+  if (
+    /SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_UNTRUSTED/.test(String((cause as { code?: unknown } | null)?.code))
+  )
     return '; the certificate is not trusted: give its authority in connection.tls.ca'
   if (commandOf(cause) === 'select') return '; correct connection.db, or the path of the URL'
   if (commandOf(cause) === 'client' && ['NOPERM', 'ERR'].includes(replyCode(reasonOf(cause))))

@@ -76,6 +76,11 @@ describe('connect refuses', () => {
       new RegExp(`${at(tlsPort)}self-signed.*connection.tls.ca`),
     ],
     [
+      'a certificate for another name, without advice about its authority',
+      { host, port: tlsPort, tls: { ca, servername: 'redis.invalid' } },
+      /^(?!.*authority).*does not match certificate's altnames/,
+    ],
+    [
       'a server with TLS, by an option without it',
       { host, port: tlsPort },
       new RegExp(`${at(tlsPort)}.*; a server with TLS`),

@@ -107,7 +107,7 @@ export function entryFailure(
 /** Adds advice about a certificate. A host with several addresses fails without a text, but its parts have one. */
 function spokenOf(error: unknown): unknown {
   const { code, message } = shapeOf(error)
-  if (/CERT|UNABLE_TO_VERIFY/.test(code)) {
+  if (/SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_UNTRUSTED/.test(code)) {
     const what = 'The certificate is not trusted: name the file of its authority in NODE_EXTRA_CA_CERTS'
     return new Error(`${message}. ${what}`, { cause: error })
   }

@@ -18,6 +18,11 @@ test('an untrusted certificate is reported with the setting that trusts it', () 
   expect(String(failureOf(error, 'orders.fifo').cause)).toMatch(/self-signed certificate.*NODE_EXTRA_CA_CERTS/)
 })
 
+test.each(['CERT_HAS_EXPIRED', 'ERR_TLS_CERT_ALTNAME_INVALID'])('no authority is advised after %s', (code) => {
+  const error = Object.assign(new Error('the certificate is wrong'), { code })
+  expect(String(failureOf(error, 'orders.fifo').cause)).not.toContain('authority')
+})
+
 describe('an error of AWS', () => {
   /** The class of each error that the SDK has for SQS. */
   const known = Object.entries(sqs).flatMap(([name, value]) =>
