@@ -7,6 +7,7 @@ import { Redis } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, onTestFailed, onTestFinished, test } from 'vitest'
 import { printedPage } from '../printed-page.ts'
 import { dropBacklog } from './drop-backlog.ts'
+import { runAsPrinted, untilRelayRests } from './operator-steps.ts'
 import { type BrokerName, brokers, openShop, patiently, type Shop } from './shop-fixture.ts'
 import { startStrictReceipts } from './strict-receipts.ts'
 import { supervise, superviseTwo } from './supervised-loop.ts'
@@ -59,18 +60,6 @@ function createTraffic(shop: Shop) {
   }
 }
 
-/** Runs a block of the page's commands, and returns what they have printed. */
-async function runAsPrinted(shop: Shop, block: string | undefined, since: Date): Promise<string> {
-  let printed = ''
-  for (const command of String(block).trim().split('\n')) {
-    const words = command.replace('"$LOST_SINCE"', since.toISOString()).split(' ').slice(2)
-    const { how, stdout, stderr } = await shop.inorder(...words, '--yes').end
-    expect(how, stderr).toBe(0)
-    printed += stdout
-  }
-  return printed
-}
-
 async function replayAsPrinted(shop: Shop, since: Date): Promise<void> {
   const [block] = page.section('Get lost events back').blocks('sh')
   expect(await runAsPrinted(shop, block, since)).toMatch(/replay: [1-9]\d* events? changed/)
@@ -98,11 +87,13 @@ function keepOrdering(shop: Shop): () => Promise<number[]> {
   return end
 }
 
-/** Takes the place of the page's wait of a minute. A relay sees a pause within 5 seconds, even if it cannot poll. */
-async function untilRelayRests({ orders }: Shop): Promise<void> {
-  const resting = `select from outbox.relays, outbox.holds
-    where state->>'eventsInFlight' = '0' and to_timestamp((state->>'atMs')::float8 / 1000) > held_at + interval '5 s'`
-  await expect.poll(async () => (await orders.query(resting)).rowCount, patiently).toBe(1)
+/** Lets the loop store its ids as a program in another language does, until the test ends. Returns the statement that stores an id. */
+async function storeIdsWithPlainSql(shop: Shop): Promise<string> {
+  const [create = '', insert = ''] = page.blocks('sql')
+  await shop.billing.query(`drop table if exists handled; ${create}`)
+  const plain = `tx.query(\`${insert}\`, [eventId]).then(({ rowCount }) => rowCount && handle(message, tx))`
+  onTestFinished(shop.edit('apply.ts', /inbox\.processOnce.*/, plain))
+  return insert
 }
 
 const consumerProgram = `import { fromPg } from '@inorder/core'
@@ -212,11 +203,10 @@ describe.each(Object.keys(brokers) as BrokerName[])('on %s', { timeout: 240_000 
       await expect.poll(stuck.printed, patiently).toContain('has no invoice')
       await replayAsPrinted(shop, since)
 
-      const [pause, preview, replay] = steps.blocks('sh')
+      const [pause, replay] = steps.blocks('sh')
       await stuck.stop()
       await runAsPrinted(shop, pause, since)
       await untilRelayRests(shop)
-      expect(await runAsPrinted(shop, preview, since)).toMatch(/replay would change [1-9]\d+ events/)
       await dropBacklog(shop, steps)
       await runAsPrinted(shop, replay, since)
       supervise(shop)
@@ -250,19 +240,40 @@ describe.each(Object.keys(brokers) as BrokerName[])('on %s', { timeout: 240_000 
         await traffic.expectOnceAndInOrder()
       })
 
-    // The first two of these tests do not depend on the broker, so the quickest broker is enough.
+    // The first three of these tests do not depend on the broker, so the quickest broker is enough.
     if (name === 'redis-streams') {
       test("two loops with the page's plain SQL apply each event once and in order", async () => {
-        const [create = '', insert = ''] = page.blocks('sql')
-        await shop.billing.query(create)
-        const plain = `tx.query(\`${insert}\`, [eventId]).then(({ rowCount }) => rowCount && handle(message, tx))`
-        onTestFinished(shop.edit('apply.ts', /inbox\.processOnce.*/, plain))
+        await storeIdsWithPlainSql(shop)
         const [traffic, since] = [createTraffic(shop), new Date()]
         await superviseTwo(shop)
         await traffic.write(12)
         await shop.untilPublished()
         await replayAsPrinted(shop, since)
         await traffic.expectOnceAndInOrder()
+      })
+
+      test('a repair by hand takes effect once in a loop that has its own table of ids', async () => {
+        const storeId = await storeIdsWithPlainSql(shop)
+        const [[id = 0], since] = [newOrders(1), new Date()]
+        await enqueue(shop, [eventOf('order.placed', id, 25)])
+        await shop.untilPublished()
+        await dropBacklog(shop, page.section('If the loop is stuck'))
+        await enqueue(shop, [eventOf('order.paid', id)])
+        const stuck = supervise(shop)
+        await expect.poll(stuck.printed, patiently).toContain('has no invoice')
+        await replayAsPrinted(shop, since)
+
+        await stuck.stop()
+        const [list] = page.section('Repair by hand').blocks('sh')
+        const listed = await runAsPrinted(shop, list?.replace('--key 7', `--key ${id}`))
+        const lines = listed.trim().split('\n')
+        const events = lines.map((line) => JSON.parse(line) as { type?: string; eventId?: string })
+        await shop.billing.query(storeId, [events.find(({ type }) => type === 'order.placed')?.eventId])
+        await shop.billing.query('insert into invoices values ($1, 25, false)', [id])
+        supervise(shop)
+
+        await createTraffic(shop).expectOnceAndInOrder()
+        expect(await effectsOf(shop, [id])).toEqual([false, true].map((paid) => ({ id, total: 25, paid })))
       })
 
       test('the daily cleanup keeps the ids of the last 14 days', async () => {
