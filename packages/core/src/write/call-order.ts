@@ -34,6 +34,11 @@ export class CallTurn {
     return this.#first === this
   }
 
+  /** False if the library shows that the transaction of this call has ended. */
+  get isCurrent(): boolean {
+    return this.#session?.currentTransaction?.() === this.#transaction
+  }
+
   /** Resolves when a call that is not the first has become the first. */
   earlierCalls(): Promise<void> {
     return new Promise((resolve) => (this.#resume = resolve))
@@ -45,7 +50,7 @@ export class CallTurn {
    * @throws OutboxError NOT_IN_TRANSACTION
    */
   requireSameTransaction(): void {
-    if (this.#session?.currentTransaction?.() === this.#transaction) return
+    if (this.isCurrent) return
     throw new OutboxError(
       'NOT_IN_TRANSACTION',
       'The transaction ended while its events were being checked, so nothing was enqueued. Await enqueue before you commit or roll back.',

@@ -105,7 +105,7 @@ export function judgeRightsToVerify(names: Names, rights: RoleRights, asked: 'by
   return [
     {
       severity: asked === 'by name' ? 'warning' : 'info',
-      what: `The role ${role} may not read the table processed_events, so it cannot verify or repair this consumer.`,
+      what: `The role ${role} may not read the table processed_events, so it cannot verify this consumer. A repair needs that right too, and also insert on the table events.`,
       evidence: { role, use: 'operator', tables: ['processed_events'] },
       // `judgeRights` already prints the grant for the schema.
       fix: sql(...grantRightsSql(names, { ...rights, usage: true })),

@@ -99,6 +99,33 @@ export function keepOpenFor<T>(tx: unknown, enqueue: Promise<T>): Promise<T> {
   return call
 }
 
+interface ForeignEnqueue {
+  /** It never rejects. */
+  readonly ended: Promise<void>
+  /** False once its transaction has ended, although its handle may be in use again. */
+  readonly isCurrent: () => boolean
+}
+
+/** The enqueues in flight in transactions that the application has begun itself, by the library's own object. */
+const foreignEnqueues = new WeakMap<object, Set<ForeignEnqueue>>()
+
+/**
+ * Makes a later savepoint wait for an enqueue, also in a transaction that the application has begun itself. The enqueue would otherwise
+ * fall into that savepoint, and vanish with its rollback. Returns the function to call when the enqueue has ended.
+ */
+export function keepBeforeSavepoints(tx: unknown, isCurrent: () => boolean): () => void {
+  if (levelOf(tx) !== undefined) return noop
+  const key = Object(behindHandle(tx)) as object
+  let end: () => void = noop
+  const enqueue = { ended: new Promise<void>((resolve) => (end = resolve)), isCurrent }
+  const enqueues = (foreignEnqueues.get(key) ?? new Set()).add(enqueue)
+  foreignEnqueues.set(key, enqueues)
+  return () => {
+    enqueues.delete(enqueue)
+    end()
+  }
+}
+
 /** A session on a handle that the application may use for one transaction after another, such as a client of pg. */
 export interface ReusedSession extends SqlSession {
   /** Returns an object that stands for the transaction that is open now, if the library shows that. */
@@ -134,7 +161,11 @@ export async function transactionInTurn<Db, Given, T>(
         await unlessCursorBlocks(watchedOf(tx), Promise.allSettled(level.enqueues.keys())).catch(noop)
       throw error
     })
-  if (parent === undefined) return client.transaction(db, hold)
+  if (parent === undefined) {
+    for (const { ended, isCurrent } of [...(foreignEnqueues.get(Object(behindHandle(db)) as object) ?? [])])
+      if (isCurrent()) await ended
+    return client.transaction(db, hold)
+  }
   // Twice, because a library may call back in another context.
   const begin = (): Promise<T> =>
     inSavepoint(db, level, () => client.transaction(db, (tx) => inside.run(level, hold, tx)))

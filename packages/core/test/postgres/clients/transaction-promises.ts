@@ -155,6 +155,20 @@ export function transactionPromises(open: OpenLibrary, { savepoints, isUnguarded
   })
 
   if (savepoints !== undefined) {
+    it.each(ways)(
+      'the rollback of a savepoint in %s keeps the event of an earlier call that was not awaited',
+      async (_, begin) => {
+        const events = defineEvents({ placed: { key: String, schema: z.number() } }, { topic: 'orders' })
+        await using typed = createOutbox({ client: shop.library.client, events })
+        await begin(async (tx) => {
+          const earlier = typed.enqueue(tx, { type: 'placed', payload: 1 })
+          await expect(typed.transaction(tx, () => Promise.reject(reason))).rejects.toBe(reason)
+          await earlier
+        })
+        expect(await shop.take()).toMatchObject({ events: 1 })
+      },
+    )
+
     it('a rolled back savepoint removes its own event only', async () => {
       const send = (tx: unknown, key: string): Promise<unknown> => shop.outbox.enqueue(tx, { ...event, key })
       await shop.library.begin(async (tx) => {
