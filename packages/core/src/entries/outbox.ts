@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { keepBeforeSavepoints, keepOpenFor, transactionInTurn } from '../postgres/connection/open-transactions.ts'
+import { keepOpenFor, transactionInTurn } from '../postgres/connection/open-transactions.ts'
 import { OutboxError } from '../contract/errors.ts'
 import type { EventSchemas, SchemasOf } from '../write/event-registry.ts'
 import type { Logger } from '../contract/logger.ts'
@@ -155,7 +155,6 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     // Before any await: the client may be able to send the statement before the caller's next one.
     const session = client.session(tx)
     const turn = new CallTurn(tx, session)
-    const letSavepointsBegin = keepBeforeSavepoints(tx, () => turn.isCurrent)
     try {
       const inputs: readonly EventInput[] = Array.isArray(input) ? input : [input as EventInput]
       const limits = { maxPayloadBytes, serialize, notice, context: traceHeaders?.() }
@@ -175,7 +174,6 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
       return Array.isArray(input) ? enqueued : (enqueued[0] as Enqueued)
     } finally {
       turn.end()
-      letSavepointsBegin()
     }
   }
 

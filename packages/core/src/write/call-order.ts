@@ -1,7 +1,8 @@
 import { OutboxError } from '../contract/errors.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import { noop } from '../kit/waits.ts'
-import { type ReusedSession, transactionOf } from '../postgres/connection/open-transactions.ts'
+import { behindHandle } from '../postgres/connection/handle.ts'
+import { keepBeforeSavepoints, type ReusedSession, transactionOf } from '../postgres/connection/open-transactions.ts'
 
 /**
  * The calls of each transaction that have not sent all their events yet, in the order in which they were made. The key stands for one
@@ -17,26 +18,30 @@ const lines = new WeakMap<object, Set<CallTurn>>()
  * still reach the server before the application's next statement.
  */
 export class CallTurn {
-  readonly #session: ReusedSession | undefined
-  readonly #transaction: object | undefined
+  readonly #key: object
   readonly #line: Set<CallTurn>
+  /** These two are only for a transaction that the application has begun itself. Our own transactions wait for their calls. */
+  readonly #isCurrent: (() => boolean) | undefined
+  readonly #letSavepointsBegin: (() => void) | undefined
   #resume: () => void = noop
 
   constructor(tx: unknown, session: ReusedSession | Promise<SqlSession>) {
-    this.#session = session instanceof Promise ? undefined : session
-    this.#transaction = this.#session?.currentTransaction?.()
-    const key = this.#transaction ?? transactionOf(tx)
+    let key = transactionOf(tx)
+    if (key === undefined) {
+      const current = (): object | undefined =>
+        session instanceof Promise ? undefined : session.currentTransaction?.()
+      const began = current()
+      this.#isCurrent = () => current() === began
+      this.#letSavepointsBegin = keepBeforeSavepoints(tx, this.#isCurrent)
+      key = began ?? (Object(behindHandle(tx)) as object)
+    }
+    this.#key = key
     this.#line = (lines.get(key) ?? new Set()).add(this)
     lines.set(key, this.#line)
   }
 
   get isFirst(): boolean {
-    return this.#first === this
-  }
-
-  /** False if the library shows that the transaction of this call has ended. */
-  get isCurrent(): boolean {
-    return this.#session?.currentTransaction?.() === this.#transaction
+    return this.#line.size === 1 || this.#line.values().next().value === this
   }
 
   /** Resolves when a call that is not the first has become the first. */
@@ -50,20 +55,24 @@ export class CallTurn {
    * @throws OutboxError NOT_IN_TRANSACTION
    */
   requireSameTransaction(): void {
-    if (this.isCurrent) return
+    if (this.#isCurrent?.() !== false) return
     throw new OutboxError(
       'NOT_IN_TRANSACTION',
       'The transaction ended while its events were being checked, so nothing was enqueued. Await enqueue before you commit or roll back.',
     )
   }
 
-  /** The call has sent its last insert, or was refused. A second call of this method does nothing. */
-  end(): void {
-    const next = this.#line.delete(this) ? this.#first : undefined
-    if (next !== undefined) next.#resume()
+  /** The call has sent its last insert. */
+  letNextCallSend(): void {
+    if (!this.#line.delete(this)) return
+    const [next] = this.#line
+    if (next === undefined) lines.delete(this.#key)
+    else next.#resume()
   }
 
-  get #first(): CallTurn | undefined {
-    return this.#line.values().next().value
+  /** The call has its result, or has failed. */
+  end(): void {
+    this.letNextCallSend()
+    this.#letSavepointsBegin?.()
   }
 }

@@ -110,11 +110,10 @@ interface ForeignEnqueue {
 const foreignEnqueues = new WeakMap<object, Set<ForeignEnqueue>>()
 
 /**
- * Makes a later savepoint wait for an enqueue, also in a transaction that the application has begun itself. The enqueue would otherwise
+ * Makes a later savepoint wait for an enqueue in a transaction that the application has begun itself. The enqueue would otherwise
  * fall into that savepoint, and vanish with its rollback. Returns the function to call when the enqueue has ended.
  */
 export function keepBeforeSavepoints(tx: unknown, isCurrent: () => boolean): () => void {
-  if (levelOf(tx) !== undefined) return noop
   const key = Object(behindHandle(tx)) as object
   let end: () => void = noop
   const enqueue = { ended: new Promise<void>((resolve) => (end = resolve)), isCurrent }
@@ -132,10 +131,10 @@ export interface ReusedSession extends SqlSession {
   currentTransaction?(): object | undefined
 }
 
-/** Returns an object that stands for the transaction of `tx`, for a session that does not know its `currentTransaction`. */
-export function transactionOf(tx: unknown): object {
+/** Returns an object that stands for the transaction of `tx` and its savepoints. Undefined if the application has begun it with its library. */
+export function transactionOf(tx: unknown): object | undefined {
   const level = levelOf(tx)
-  return level?.root ?? level ?? (Object(behindHandle(tx)) as object)
+  return level?.root ?? level
 }
 
 /** The slots that the transaction of `tx` has written to. Undefined if the application has begun it with its library. */
