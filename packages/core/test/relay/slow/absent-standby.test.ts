@@ -143,6 +143,8 @@ describe('while the synchronous standby is away', () => {
     const second = await fixture.polling()
     await expect.poll(() => slotsOf(first, second)).toEqual([128, 128])
     expect(fixture.signals.filter((signal) => signal.kind === 'database' && !signal.ok)).toEqual([])
+    // A hint that waited for that lock until its own deadline would still wait on the server.
+    await expect.poll(() => standby.lockWaiters()).toBe(0)
     await standby.comeBack()
     await notifying
   })
