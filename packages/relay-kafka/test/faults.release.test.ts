@@ -220,7 +220,9 @@ describe('kafkaPublisher', () => {
     await expect.poll(() => direct.admin.listTopics()).not.toContain('deleted')
     // Its producer has to ask where the topics are, as after an election.
     proxy.reset()
-    const absent = { what: 'deleted: The topic deleted does not exist. Create it, then its events are published' }
+    const absent = {
+      what: 'Cannot check the topic deleted. The topic deleted does not exist. Create it, then its events are published',
+    }
     await expect.poll(async () => (await publisher.check()).findings).toContainEqual(expect.objectContaining(absent))
     const again = event({ topic: 'kept' })
     const first = await publisher.publish([again], within(4000))
