@@ -8,7 +8,8 @@ export const tableMeanings: TableMeanings = {
     text: 'The outbox: one row for each event. Writers insert rows, relays publish them and store the outcomes.',
     columns: {
       id: 'Position, assigned at INSERT. Relays publish the events of a lane in this order. To identify an event, use `event_id`.',
-      event_id: 'Identifies the event. Retries and replays keep it, so consumers can drop duplicates by it.',
+      event_id:
+        'Identifies the event. Retries and replays keep it, so consumers can drop duplicates by it. The default begins with the time at which it was made. Without the optional migration `0008-less-wal`, the default is a random UUID.',
       topic: 'Topic, 1 to 255 bytes.',
       key: 'Key, at most 1,024 bytes. Events without a key have no order.',
       ordering: 'Ordering mode: `key`, `total` or `none`. Set when the event is written.',

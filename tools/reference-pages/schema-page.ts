@@ -60,7 +60,9 @@ ${tableSections('### Inbox:', inboxMeanings, inboxColumns)}
 async function columnsOf(pool: pg.Pool, schema: string): Promise<Column[]> {
   const { rows: columns } = await pool.query<Column>(
     `select relname, attname, format_type(atttypid, atttypmod) "type", attnotnull,
-  case when attidentity <> '' then 'identity' when attgenerated <> '' then 'generated' else pg_get_expr(adbin, adrelid) end value
+  case when attidentity <> '' then 'identity' when attgenerated <> '' then 'generated'
+    when pg_get_expr(adbin, adrelid) ~ 'clock_timestamp.*gen_random_uuid' then 'a UUID of version 7'
+    else pg_get_expr(adbin, adrelid) end value
 from pg_attribute join pg_class c on c.oid = attrelid left join pg_attrdef on adrelid = attrelid and adnum = attnum
 where relnamespace = $1::regnamespace and relkind = 'r' and attnum > 0 and not attisdropped order by relname, attnum`,
     [schema],
@@ -93,7 +95,8 @@ function tableText(table: string, meaning: TableMeanings[string], columns: reado
   const rows = columns
     .filter(({ relname }) => relname === table)
     .map(({ attname, type, attnotnull, value }) => {
-      const text = value === null ? '' : ['identity', 'generated'].includes(value) ? value : `\`${value}\``
+      const text =
+        value === null ? '' : ['identity', 'generated', 'a UUID of version 7'].includes(value) ? value : `\`${value}\``
       return `| \`${attname}\` | ${type} | ${attnotnull ? '' : 'yes'} | ${text} | ${meaning.columns[attname] ?? ''} |`
     })
   return `${meaning.text}

@@ -5,6 +5,7 @@ import { statistics } from './0004-statistics.ts'
 import { replicaIdentity } from './0005-replica-identity.ts'
 import { retentions } from './0006-retentions.ts'
 import { oneCheck } from './0007-one-check.ts'
+import { inboxLessWal, lessWal } from './0008-less-wal.ts'
 import { inbox } from './inbox.ts'
 import { inboxSkips } from './inbox-0002-skips.ts'
 import { inboxKinds } from './inbox-0003-kinds.ts'
@@ -12,8 +13,8 @@ import { inboxRecord } from './inbox-0004-record.ts'
 import { inboxClaim } from './inbox-0005-claim.ts'
 import type { Migration } from './migration.ts'
 
-/** Every step, in the order in which they run. */
-export const history: readonly Migration[] = [
+/** The steps with which both an outbox and an inbox begin. */
+const sharedSteps: readonly Migration[] = [
   tables,
   enqueueFunction,
   prime,
@@ -23,5 +24,16 @@ export const history: readonly Migration[] = [
   oneCheck,
 ]
 
-/** The steps of a consumer's inbox. */
-export const inboxHistory: readonly Migration[] = [...history, inbox, inboxSkips, inboxKinds, inboxRecord, inboxClaim]
+/** The steps of an outbox, in the order in which they run. */
+export const history: readonly Migration[] = [...sharedSteps, lessWal]
+
+/** The steps of a consumer's inbox. The least important is the last, because no optional step runs after one has missed its lock. */
+export const inboxHistory: readonly Migration[] = [
+  ...sharedSteps,
+  inbox,
+  inboxSkips,
+  inboxKinds,
+  inboxRecord,
+  inboxClaim,
+  inboxLessWal,
+]

@@ -105,6 +105,20 @@ describe.skipIf(!citusAvailable())('on Citus', () => {
     await citus.coordinator.query('drop schema outbox, inbox_billing cascade; truncate effects')
   })
 
+  test.each(['outbox', 'inbox'] as const)(
+    'an %s that has the step for Citus gets the step 0008-less-wal',
+    async (kind) => {
+      const schema = kind === 'inbox' ? 'inbox_billing' : 'outbox'
+      await fixture.pool.query(`delete from ${schema}.migrations where name = '0008-less-wal';
+      alter table ${schema}.events reset (toast_tuple_target), alter event_id set default gen_random_uuid()`)
+      const migrator = createMigrator({ client: clientOf('owner'), schema, kind })
+      expect(await migrator.migrate()).toEqual({ applied: ['0008-less-wal'] })
+      const { rows } = await fixture.pool.query(`insert into ${schema}.events (topic) values ('orders')
+      returning substr(event_id::text, 15, 1) version, (select 'toast_tuple_target=512' = any(reloptions) from pg_class where oid = events.tableoid) "isSet"`)
+      expect(rows).toEqual([{ version: kind === 'inbox' ? '4' : '7', isSet: true }])
+    },
+  )
+
   const client = fromPg(new pg.Pool())
   test.each<[string, number, (tx: Tx) => unknown]>([
     ['no event', 0, () => undefined],

@@ -69,7 +69,7 @@ it('the optional steps of an inbox get one try while a backup holds its table, a
   expect(await migrator.migrate({ waitMs: 1000 })).toEqual({ applied: [] })
   expect(statements.filter((text) => text.includes('lock table'))).toHaveLength(1)
   await backup.query('commit')
-  expect(await migrator.migrate()).toEqual({ applied: ['inbox-0004', 'inbox-0005'] })
+  expect(await migrator.migrate()).toEqual({ applied: ['inbox-0004', 'inbox-0005', '0008-less-wal'] })
 })
 
 it('a migration waits for another one longer than waitMs and timeoutMs', async () => {
