@@ -15,6 +15,7 @@ import { save as writeResult } from './save.ts'
 import { formatTable } from './table.ts'
 import { repair } from './repair.ts'
 import { verify } from './verify.ts'
+import { wal } from './wal.ts'
 import { webhooks } from './webhooks.ts'
 
 // `npm run bench -- NAME` runs one benchmark with its own servers. Tables go to stdout, progress to stderr. Exit codes:
@@ -29,6 +30,7 @@ const benchmarks: readonly Benchmark[] = [
   peers,
   debezium,
   everyday,
+  wal,
   neighbours,
   webhooks,
   citus,

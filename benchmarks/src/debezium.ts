@@ -1,10 +1,10 @@
 import { createDisposal, debeziumVersions, fetchDebezium, startKafka } from '@inorder/harness'
 import { type Benchmark, wanted } from './benchmark.ts'
 import { buildPackages, otherCheckout } from './build-packages.ts'
-import { type Contender, contendersWith } from './debezium/contenders.ts'
+import { type Contender, contendersWith, contendersWithoutRows } from './debezium/contenders.ts'
 import { countFaults } from './debezium/faults.ts'
 import { openShop, type Shop } from './debezium/shop.ts'
-import { measureSpeed, type Values } from './debezium/speed.ts'
+import { measureEightWriters, measureSpeed, titled, type Values } from './debezium/speed.ts'
 import { type Figure, rounded } from './figure.ts'
 import { describeVerdict, type Verdict } from './peers/judge.ts'
 import { spreadOf } from './statistics.ts'
@@ -13,6 +13,7 @@ import type { Table } from './table.ts'
 /** The turns of each contender, by its name. */
 type Turns = Map<string, Values[]>
 
+const newTurns = (): Turns => new Map()
 const keys = 1000
 
 export const debezium: Benchmark = {
@@ -20,16 +21,21 @@ export const debezium: Benchmark = {
   about: "latency, rate and cost from a commit to a reader of Kafka, compared with Debezium's outbox event router",
   seconds: 15,
   repetitions: 2,
-  parts: () => contendersWith(undefined).flatMap(({ name }) => [`speed ${name}`, `faults ${name}`, name]),
+  parts: () => [
+    ...contendersWith(undefined).flatMap(({ name }) => [`speed ${name}`, `faults ${name}`, name]),
+    ...contendersWithoutRows.map(({ name }) => `no rows ${name}`),
+  ],
   async run(context) {
     const { rows: backlog = 200_000, seconds, repetitions, only, say } = context
     const contenders = contendersWith(otherCheckout(context))
-    const playing = (part: string): Contender[] =>
-      contenders.filter(({ name }) => wanted(only, name) || wanted(only, `${part} ${name}`))
+    const playing = (part: string, among: readonly Contender[] = contenders): Contender[] =>
+      among.filter(({ name }) => wanted(only, name) || wanted(only, `${part} ${name}`))
+    const withoutRows = playing('no rows', contendersWithoutRows)
     buildPackages(context)
-    if ([...playing('speed'), ...playing('faults')].some(({ tool }) => tool === 'debezium')) await fetchDebezium()
+    if ([...playing('speed'), ...withoutRows, ...playing('faults')].some(({ tool }) => tool === 'debezium'))
+      await fetchDebezium()
     await using kafka = await startKafka()
-    const [speeds, faults]: [Turns, Turns] = [new Map<string, Values[]>(), new Map<string, Values[]>()]
+    const [speeds, noRows, faults] = [newTurns(), newTurns(), newTurns()]
     const [environment, broken]: [Record<string, string>, string[]] = [{ ...debeziumVersions }, []]
 
     async function play(contender: Contender, turns: Turns, turn: (shop: Shop) => Promise<Values>): Promise<void> {
@@ -44,14 +50,17 @@ export const debezium: Benchmark = {
       if (verdict.lost + verdict.outOfOrder > 0) broken.push(`${name}: ${describeVerdict(verdict)}`)
     }
 
+    const timed = [...playing('speed'), ...withoutRows]
     for (let round = 1; round <= repetitions; round++)
-      for (const contender of round % 2 === 1 ? playing('speed') : playing('speed').toReversed()) {
-        say(`round ${round} of ${repetitions}: ${contender.name}`)
-        await play(contender, speeds, async (shop) => {
-          const values = await measureSpeed(shop, backlog, seconds)
+      for (const contender of round % 2 === 1 ? timed : timed.toReversed()) {
+        const { name, keepsRows } = contender
+        say(`round ${round} of ${repetitions}: ${name}${keepsRows ? '' : ', which keeps no rows'}`)
+        await play(contender, keepsRows ? speeds : noRows, async (shop) => {
+          const measured = await (keepsRows ? measureSpeed : measureEightWriters)(shop, backlog, seconds)
           const verdict = shop.judge()
           require(contender, verdict)
-          return { ...values, 'Events that were lost or out of order': verdict.lost + verdict.outOfOrder }
+          const values = { ...measured, 'Events that were lost or out of order': verdict.lost + verdict.outOfOrder }
+          return keepsRows ? values : titled('No row is kept', values)
         })
       }
     for (const contender of playing('faults')) {
@@ -69,9 +78,10 @@ export const debezium: Benchmark = {
           `Speed and costs, with a backlog of ${rounded(backlog)} events. A cell has the lowest and the highest value of ${repetitions} turns`,
           speeds,
         ),
+        tableOf('Eight writers, if a published event leaves no row in its table', noRows),
         tableOf('Faults, at 100 events a second', faults),
       ].filter(({ rows }) => rows.length > 0),
-      figures: [...figuresOf(speeds), ...figuresOf(faults)],
+      figures: [speeds, noRows, faults].flatMap(figuresOf),
       environment,
       broken,
     }

@@ -3,6 +3,8 @@ import type pg from 'pg'
 type Sql = Pick<pg.Client, 'query'> | Pick<pg.Pool, 'query'>
 
 export interface FillOptions {
+  /** Default: `outbox.events`. */
+  readonly table?: string
   readonly rows: number
   /** SQL for the key of row `n`, counted from 1. */
   readonly key: string
@@ -22,14 +24,14 @@ const chunk = 100_000
  */
 export async function fill(
   sql: Sql,
-  { rows, key, columns = {}, payloadBytes = 200, payload }: FillOptions,
+  { table = 'outbox.events', rows, key, columns = {}, payloadBytes = 200, payload }: FillOptions,
 ): Promise<void> {
   const bytes =
     payload === undefined ? `decode(repeat('7b', ${payloadBytes}), 'hex')` : `convert_to(${payload}, 'UTF8')`
   const all = { event_id: 'uuidv7()', topic: "'orders'", key, payload: bytes, ...columns }
   for (let from = 1; from <= rows; from += chunk) {
     await (sql as pg.Client).query(
-      `insert into outbox.events (${Object.keys(all).join(', ')})
+      `insert into ${table} (${Object.keys(all).join(', ')})
        select ${Object.values(all).join(', ')}
        from generate_series(${from}::int, ${Math.min(rows, from + chunk - 1)}::int) n order by n`,
     )

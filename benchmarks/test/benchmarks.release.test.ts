@@ -30,13 +30,19 @@ const tinyRuns: Readonly<Record<string, TinyRun>> = {
   debezium: {
     rows: 200,
     only: 'inorder,debezium tuned',
-    reports: ['inorder kafkajs', 'inorder platformatic', 'debezium tuned'].flatMap((name) => [
-      `${name}, 10 a second: median latency in ms`,
-      `${name}, Oversize event: later events that arrived, in percent`,
-    ]),
+    reports: [
+      ...['inorder kafkajs', 'inorder platformatic', 'debezium tuned'].flatMap((name) => [
+        `${name}, 10 a second: median latency in ms`,
+        `${name}, Oversize event: later events that arrived, in percent`,
+      ]),
+      ...['inorder kafkajs', 'debezium tuned'].map(
+        (name) => `${name}, No row is kept: WAL bytes for an order and its event`,
+      ),
+    ],
     needs: ['kafka'],
   },
   everyday: { rows: 1000, only: 'insert,idle,10/s' },
+  wal: { rows: 4, reports: ['outbox that keeps no rows, 500 B', 'inbox, 5 KB'] },
   neighbours: { rows: 1000, only: 'slow small,paused' },
   webhooks: { rows: 30 },
   citus: { rows: 20, needs: ['citus'] },

@@ -5,7 +5,7 @@ import { openClient } from '../server.ts'
 import type { WriterOrders } from './orders.ts'
 
 /** A way to carry events from PostgreSQL to Kafka. */
-export interface Contender extends Pick<WriterOrders, 'tool' | 'checkout'> {
+export interface Contender extends Pick<WriterOrders, 'tool' | 'checkout' | 'keepsRows'> {
   readonly name: string
   /** The lowest level of the WAL that it works with. */
   readonly walLevel: 'replica' | 'logical'
@@ -30,9 +30,10 @@ export interface RelayProcess extends AsyncDisposable {
 
 const relayProgram = fileURLToPath(new URL('relay-process.mjs', import.meta.url))
 
-function inorder(name: string, client: 'kafkajs' | 'platformatic', checkout: string): Contender {
+function inorder(name: string, client: 'kafkajs' | 'platformatic', checkout: string, keepsRows = true): Contender {
   return {
     name,
+    keepsRows,
     tool: 'inorder',
     checkout,
     walLevel: 'replica',
@@ -42,7 +43,8 @@ function inorder(name: string, client: 'kafkajs' | 'platformatic', checkout: str
     insertSql: (topic, key, payload) =>
       `insert into outbox.events (event_id, topic, key, type, payload) values (uuidv7(), '${topic}', ${key}, 'order.placed', convert_to(${payload}, 'UTF8'))`,
     startRelay(url, broker) {
-      const start = (): Program => startGuarded([process.execPath, relayProgram, checkout, client, url, broker])
+      const start = (): Program =>
+        startGuarded([process.execPath, relayProgram, checkout, client, url, broker, ...(keepsRows ? [] : ['0'])])
       let relay = start()
       async function kill(): Promise<void> {
         relay.process.kill('SIGKILL')
@@ -115,9 +117,10 @@ const outboxRouter = {
   'transforms.outbox.table.fields.additional.placement': 'type:header:eventType',
 }
 
-function debezium(name: string, { javaOptions, worker, connector }: Tuning): Contender {
+function debezium(name: string, { javaOptions, worker, connector }: Tuning, keepsRows = true): Contender {
   return {
     name,
+    keepsRows,
     tool: 'debezium',
     checkout: repository,
     walLevel: 'logical',
@@ -159,3 +162,9 @@ export function contendersWith(other: string | undefined): Contender[] {
     debezium('debezium tuned', tuned),
   ]
 }
+
+/** These contenders keep no row of a published event. Debezium's event router ignores the deletes that it finds in the WAL. */
+export const contendersWithoutRows: readonly Contender[] = [
+  inorder('inorder kafkajs', 'kafkajs', repository, false),
+  debezium('debezium tuned', tuned, false),
+]

@@ -4,6 +4,8 @@ import { monotonicTime } from '@inorder/harness'
 
 export interface WriterOrders {
   readonly tool: 'inorder' | 'debezium'
+  /** Whether an event's row stays in its table. Otherwise Inorder's relay deletes it, or Debezium's writer does. */
+  readonly keepsRows: boolean
   readonly checkout: string
   readonly url: string
   readonly topic: string

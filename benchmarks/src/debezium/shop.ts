@@ -35,13 +35,13 @@ const partitions = 6
 const rareCheckpoints = { max_wal_size: '16GB', checkpoint_timeout: '1h' }
 
 export async function openShop(open: Disposal, contender: Contender, broker: string, keys: number): Promise<Shop> {
-  const { name, tool, checkout, walLevel, setupSql } = contender
+  const { name, tool, keepsRows, checkout, walLevel, setupSql } = contender
   const topic = await createTopic(broker)
   const server = open.use(await startBenchmarkServer({ ...rareCheckpoints, wal_level: walLevel }))
   const url = await server.postgres.createDatabase()
   const sql = open.use(await openClient(url))
   for (const statement of [ordersSql, ...setupSql]) await sql.query(statement)
-  const orders: WriterOrders = { tool, checkout, url, topic }
+  const orders: WriterOrders = { tool, keepsRows, checkout, url, topic }
   const writers = open.use(await openProcess<Load, Written>(writerProgram, name, [], orders, withoutSources))
   const arrivals = open.use(await readArrivals(broker, topic))
   const steps = Array.from({ length: keys }, () => 0)

@@ -15,6 +15,29 @@ const tailMs = 1100
 
 /** Plays one turn. The backlog comes first, because it also warms up the relay for the live loads. */
 export async function measureSpeed(shop: Shop, backlog: number, seconds: number): Promise<Values> {
+  const { relay, values } = await measureStart(shop, backlog, seconds)
+  return {
+    ...values,
+    ...titled('Eight writers', await measureLoad(shop, relay, { seconds })),
+    ...titled('200 a second', await measureLoad(shop, relay, { seconds, perSecond: 200 })),
+    // The 99th percentile of a slow load needs more time for enough events.
+    ...titled('10 a second', await measureLoad(shop, relay, { seconds: 2 * seconds, perSecond: 10 })),
+    ...titled('Idle', await measureIdle(shop, relay, seconds / 3)),
+  }
+}
+
+/** Plays a turn only as far as the eight writers. The backlog stays, so that the relay is as warm as in a whole turn. */
+export async function measureEightWriters(shop: Shop, backlog: number, seconds: number): Promise<Values> {
+  const { relay } = await measureStart(shop, backlog, seconds)
+  return measureLoad(shop, relay, { seconds })
+}
+
+/** Starts the relay on a backlog, and then warms up the writers. */
+async function measureStart(
+  shop: Shop,
+  backlog: number,
+  seconds: number,
+): Promise<{ readonly relay: RelayProcess; readonly values: Values }> {
   await shop.fill(backlog)
   await settleDown(shop.sql)
   const began = nowMs()
@@ -28,15 +51,7 @@ export async function measureSpeed(shop: Shop, backlog: number, seconds: number)
   await settleDown(shop.sql)
   await shop.write({ seconds: seconds / 3 })
   await shop.arrivals.untilCount(shop.events)
-  return {
-    'Seconds until the first event': (firstAt - began) / 1000,
-    ...titled('Backlog', drained),
-    ...titled('Eight writers', await measureLoad(shop, relay, { seconds })),
-    ...titled('200 a second', await measureLoad(shop, relay, { seconds, perSecond: 200 })),
-    // The 99th percentile of a slow load needs more time for enough events.
-    ...titled('10 a second', await measureLoad(shop, relay, { seconds: 2 * seconds, perSecond: 10 })),
-    ...titled('Idle', await measureIdle(shop, relay, seconds / 3)),
-  }
+  return { relay, values: { 'Seconds until the first event': (firstAt - began) / 1000, ...titled('Backlog', drained) } }
 }
 
 /** The first tenth of the backlog is the warm-up of the new process. */

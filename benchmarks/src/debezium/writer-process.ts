@@ -26,7 +26,7 @@ interface Tool {
 
 const writers = 8
 const type = 'order.placed'
-const { tool: toolName, url, topic } = readOrders() as WriterOrders
+const { tool: toolName, keepsRows, url, topic } = readOrders() as WriterOrders
 const pool = await warmPool(url, writers + 2)
 
 async function openInorder(): Promise<Tool> {
@@ -47,12 +47,15 @@ const forDebezium: Tool = {
     client.release()
     return result
   },
-  enqueue: (tx, key, payload) =>
-    tx.query({
+  async enqueue(tx, key, payload) {
+    const id = randomUUID()
+    await tx.query({
       name: 'event',
       text: 'insert into outbox values ($1, $2, $3, $4, $5)',
-      values: [randomUUID(), topic, key, type, JSON.stringify(payload)],
-    }),
+      values: [id, topic, key, type, JSON.stringify(payload)],
+    })
+    if (!keepsRows) await tx.query({ name: 'delete', text: 'delete from outbox where id = $1', values: [id] })
+  },
 }
 
 const tool = toolName === 'inorder' ? await openInorder() : forDebezium

@@ -22,7 +22,7 @@ function lineOf(random: Random): object {
   }
 }
 
-function orderOf(bytes: number, random: Random): Body {
+export function orderOf(bytes: number, random: Random): Body {
   const lines: object[] = []
   // The key, the step and the names of the outer fields need about 40 bytes.
   let left = bytes - 40
