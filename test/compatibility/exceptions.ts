@@ -19,6 +19,17 @@ export const exceptions: readonly Exception[] = [
     },
     reason: 'The advice was `tls.ca`, which removes the public authorities for all other endpoints.',
   },
+  {
+    release: '25247fff',
+    guard: 'tests',
+    names: [
+      'packages/cli/test/golden/migrate-status.json.txt: JSON [0].applied',
+      'packages/cli/test/golden/migrate-status.txt: wording',
+      'packages/core/test/postgres/migrations/locks-and-rights.test.ts: the optional steps of an inbox get one try while a backup holds its table, and run later',
+    ],
+    kind: 'new migration',
+    reason: 'The applied migrations now end with `0008-less-wal`.',
+  },
 ]
 
 export function exceptionsOf(commit: string, guard: Guard): Exception[] {

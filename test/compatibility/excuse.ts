@@ -15,6 +15,11 @@ export type Exception = {
 } & (
   | { readonly kind: 'corrected wrong result' | 'security fix'; readonly guard: Guard }
   | {
+      /** A list of migrations has one more name. */
+      readonly kind: 'new migration'
+      readonly guard: 'tests'
+    }
+  | {
       /** Only a text for people has changed, or an inner text that a test matches, such as the SQL of a statement. */
       readonly kind: 'wording'
       readonly guard: 'tests'
