@@ -54,8 +54,12 @@ async function crashBetweenPhases(worker: CitusNode, commit: () => void): Promis
     await citus.coordinator.query('select pg_reload_conf()')
   }
   await awaitStandby('absent')
-  // The replica's heartbeat is the first to wait, which shows that the setting has taken effect.
-  await vi.waitUntil(() => count(citus.coordinator, "pg_stat_activity where wait_event = 'SyncRep'"), 30_000)
+  // The setting has taken effect when one of these writes waits for the standby.
+  const probes: Promise<unknown>[] = []
+  await vi.waitUntil(() => {
+    probes.push(citus.coordinator.query("select pg_logical_emit_message(true, 'probe', '')"))
+    return count(citus.coordinator, "pg_stat_activity where wait_event = 'SyncRep'")
+  }, 30_000)
   commit()
   await vi.waitUntil(
     () => count(citus.coordinator, "pg_stat_activity where wait_event = 'SyncRep' and query ~* 'commit'"),
@@ -63,7 +67,7 @@ async function crashBetweenPhases(worker: CitusNode, commit: () => void): Promis
   )
   await worker.kill()
   await awaitStandby('')
-  await worker.restart()
+  await Promise.all([worker.restart(), ...probes])
 }
 
 const untilRefusals = (text: string, times: number) =>
