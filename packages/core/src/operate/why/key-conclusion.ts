@@ -58,7 +58,8 @@ export function concludeKey({ key, places, events, warnings }: KeyPath, names: r
     isWhole: !isSplit && places.every((place) => keyLimitsAt(place, key).length === 0),
     ...(inOutboxes.length > 0 &&
       inOutboxes.every((row) => row === 'absent') && {
-        reservation: 'Its latest event was purged, or came from another outbox, where more events may be waiting.',
+        reservation:
+          'Its latest event was purged, or came from another outbox. So more events may be waiting, in the broker or in that outbox.',
       }),
     outcome: `were ${inboxes.length > 0 ? `handled by ${inboxes.join(' and ')}${except}` : 'published'}.${content}`,
     isHandled: inboxes.length > 0,

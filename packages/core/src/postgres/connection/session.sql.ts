@@ -42,7 +42,7 @@ export function lockLimitSql(ms: string): string {
 }
 
 /**
- * Makes the server give up on this transaction no later than its client does: after half of the client's deadline if it waits for a
+ * Makes the server give up on this transaction too: after half of the client's deadline if it waits for a
  * lock, and after two deadlines if the client is gone. Neither limit can end a commit.
  *
  * Parameters: $1 the deadline in ms. Reads no table. Locks: none.

@@ -15,6 +15,7 @@ function separatePayloadsSql(names: Names): string {
   return `do ${quoteBody(`declare
   usual text := current_setting('lock_timeout');
 begin
+  -- This lock stops no writer, and autovacuum gives way only after deadlock_timeout.
   perform set_config('lock_timeout', '5s', true);
   alter table ${names.table('events')} set (toast_tuple_target = 512);
   perform set_config('lock_timeout', usual, true);
