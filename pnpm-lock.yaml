@@ -601,7 +601,7 @@ importers:
   examples/background-handlers:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/core
       pg:
         specifier: ^8.23.1
@@ -620,7 +620,7 @@ importers:
   examples/custom-publisher:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/core
       nats:
         specifier: ^2.29.3
@@ -636,7 +636,7 @@ importers:
         version: 4.6.7
     devDependencies:
       '@inorder/conformance':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/conformance
       '@types/pg':
         specifier: ^8.23.1
@@ -648,10 +648,10 @@ importers:
   examples/database-libraries:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-redis-streams
       drizzle-orm:
         specifier: ^0.45.4
@@ -685,10 +685,10 @@ importers:
   examples/kafka:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/core
       '@inorder/relay-kafka':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-kafka
       kafkajs:
         specifier: ^2.2.4
@@ -710,13 +710,13 @@ importers:
   examples/nestjs:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/core
       '@inorder/nestjs':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/nestjs
       '@inorder/relay-redis-streams':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-redis-streams
       '@nestjs/common':
         specifier: ^11.2.14
@@ -762,19 +762,19 @@ importers:
         specifier: ^2.1.9
         version: 2.1.9(hono@4.13.19)
       '@inorder/core':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/core
       '@inorder/relay-kafka':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-kafka
       '@inorder/relay-rabbitmq':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-rabbitmq
       '@inorder/relay-redis-streams':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-redis-streams
       '@inorder/relay-sqs-fifo':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-sqs-fifo
       amqplib:
         specifier: ^2.3.1
@@ -805,10 +805,10 @@ importers:
   examples/prisma:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-redis-streams
       '@prisma/adapter-pg':
         specifier: ^7.10.1
@@ -836,10 +836,10 @@ importers:
   examples/rabbitmq:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/core
       '@inorder/relay-rabbitmq':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-rabbitmq
       amqplib:
         specifier: ^2.3.1
@@ -861,10 +861,10 @@ importers:
   examples/redis-streams:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-redis-streams
       ioredis:
         specifier: ^6.0.0
@@ -889,10 +889,10 @@ importers:
         specifier: ^3.1175.0
         version: 3.1175.0
       '@inorder/core':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/core
       '@inorder/relay-sqs-fifo':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-sqs-fifo
       pg:
         specifier: ^8.23.1
@@ -911,10 +911,10 @@ importers:
   examples/webhooks:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/core
       '@inorder/relay-http':
-        specifier: '>=0.8.0'
+        specifier: '>=0.9.0'
         version: link:../../packages/relay-http
       pg:
         specifier: ^8.23.1
@@ -1253,7 +1253,7 @@ importers:
   packages/relay-memory:
     dependencies:
       '@inorder/core':
-        specifier: workspace:>=0.8.0 <1.0.0
+        specifier: workspace:>=0.9.0 <1.0.0
         version: link:../core
     devDependencies:
       '@inorder/conformance':
@@ -1335,7 +1335,7 @@ importers:
   packages/telemetry:
     dependencies:
       '@inorder/core':
-        specifier: workspace:>=0.8.0 <1.0.0
+        specifier: workspace:>=0.9.0 <1.0.0
         version: link:../core
     devDependencies:
       '@inorder/harness':
