@@ -72,7 +72,7 @@ export const movedPages: Readonly<Record<string, string>> = {
   'how-to/your-migration-tool': 'manual/6-your-database-library#create-and-migrate-the-tables',
   'reference/brokers': 'contributing/brokers',
   'reference/core': 'manual/4-publish',
-  'reference/older-releases': 'topics/upgrade#from-02-to-03',
+  'reference/older-releases': 'topics/upgrade#upgrade-inorder',
   'reference/verdict': 'reference/states#the-verdict',
   'reference/why': 'reference/states#states-of-an-event',
   'reference/your-functions': 'contributing/your-functions',

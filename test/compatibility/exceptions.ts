@@ -38,7 +38,7 @@ export function exceptionsOf(commit: string, guard: Guard): Exception[] {
 
 /**
  * Version 0.2 changed these types before the compiler guarded them. Restoring one would break programs of 0.2, so
- * docs/topics/upgrade.md tells users what to change. Do not add to this list.
+ * the changelog of core tells users what to change. Do not add to this list.
  */
 export const brokenTypes: Readonly<Record<string, readonly string[]>> = {
   c042da9e: [

@@ -2,6 +2,7 @@ import { fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import type pg from 'pg'
 import { inboxMeanings } from './inbox-meanings.ts'
+import { optionalMigrations } from './optional-migrations.ts'
 import { type TableMeanings, tableMeanings } from './schema-meanings.ts'
 
 interface Column {
@@ -54,6 +55,8 @@ writers of a key wait for each other, see [serialise writers](ordering.md#serial
 \`consumer.migrate()\` creates a schema such as \`inbox_billing\`. It has all the tables above, and these additional columns and tables.
 
 ${tableSections('### Inbox:', inboxMeanings, inboxColumns)}
+
+${optionalMigrations}
 `
 }
 

@@ -43,7 +43,13 @@ const pages = [
   'topics/upgrade.md',
   'topics/delete-events.md',
 ]
-const lines = [...pages, 'manual/4-publish.md'].flatMap(linesOf)
+const lines = [
+  ...[...pages, 'manual/4-publish.md', 'reference/sql-schema.md'].flatMap(linesOf),
+  // The other commands of the changelog have placeholders, or need a broker's reader.
+  ...linesOf('../packages/core/CHANGELOG.md').filter(({ words }) =>
+    /^(pause|doctor|migrate|status)/.test(commandOf(words)),
+  ),
+]
 const names = ({ page, words }: Line): [string, Line] => [`${words.join(' ')}, of ${page}`, { page, words }]
 
 test('every page about operating has commands', () => {
