@@ -1,7 +1,5 @@
-import { writeFile } from 'node:fs/promises'
-import { available, citusAvailable, currentCommit } from '@inorder/harness'
+import { available, citusAvailable } from '@inorder/harness'
 import { Command, Option } from 'commander'
-import { campaignRow, campaignsTable } from '../campaigns-page.ts'
 import { randomSeed, whole } from '../chaos-options.ts'
 import { keepEvidence } from '../keep-evidence.ts'
 import { type Program, runProgram } from '../program.ts'
@@ -29,7 +27,7 @@ const controlFaults = {
 
 /** `npm run campaign -- citus`. Ends the process. */
 export function runCitusCommand(args: readonly string[]): Promise<never> {
-  const { without, timeout, seed, runs, save, json } = new Command('npm run campaign -- citus')
+  const { without, timeout, seed, runs, json } = new Command('npm run campaign -- citus')
     .description(
       'Crashes the nodes of a Citus cluster and moves its shards, and judges every change, event and effect.',
     )
@@ -37,14 +35,11 @@ export function runCitusCommand(args: readonly string[]): Promise<never> {
       new Option(
         '--without <part>',
         'a control run, which must fail: leave out the migration step for Citus, or its check',
-      )
-        .choices(Object.keys(controlFaults))
-        .conflicts('save'),
+      ).choices(Object.keys(controlFaults)),
     )
     .option('--timeout <s>', 'seconds without any progress until missing effects count as lost', whole(1), 60)
     .option('--seed <n>', 'repeat the changes and faults of another run, as far as possible', whole(0), randomSeed())
     .option('--runs <n>', 'play this many campaigns, with consecutive seeds', whole(1), 1)
-    .option('--save', 'write the results into test/chaos/citus', false)
     .option('--json', 'print one JSON object after each campaign', false)
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
     .parse(args, { from: 'user' })
@@ -53,12 +48,10 @@ export function runCitusCommand(args: readonly string[]): Promise<never> {
       timeout: number
       seed: number
       runs: number
-      save: boolean
       json: boolean
     }>()
   if (!citusAvailable() || !available('redis', { own: true })) process.exit(2)
   const faults = without === undefined ? allFaults : controlFaults[without]
-  const commit = save ? currentCommit() : undefined
   return runProgram(async (program) => {
     const verdicts: CitusVerdict[] = []
     for (let run = 0; run < runs; run++) {
@@ -66,7 +59,6 @@ export function runCitusCommand(args: readonly string[]): Promise<never> {
       if (json) console.log(JSON.stringify(verdict))
       verdicts.push(verdict)
     }
-    if (commit !== undefined) await saveResults(commit, verdicts)
     return verdicts.every(({ ok }) => ok)
   })
 }
@@ -98,18 +90,4 @@ async function playOnce(plan: CitusPlan, program: Program) {
   )
   if (!verdict.ok) program.say(`all evidence is in ${await keepEvidence(evidence, verdict)}`)
   return verdict
-}
-
-async function saveResults(commit: string, verdicts: readonly CitusVerdict[]): Promise<void> {
-  const rows = verdicts.map((verdict) => campaignRow(['citus', '--seed', String(verdict.seed)], verdict))
-  const total = (of: 'crashes' | 'leftPrepared'): number => verdicts.reduce((sum, verdict) => sum + verdict[of], 0)
-  await writeFile(
-    new URL('results.md', import.meta.url),
-    `# Results of the campaign on Citus
-
-\`npm run campaign -- citus --runs ${verdicts.length} --save\` wrote this page at commit \`${commit}\`. [Chaos](../README.md#citus) explains the faults
-and the promises. Nodes crashed ${total('crashes')} times in all, and the crashes in commits left ${total('leftPrepared')} prepared transactions to recover.
-
-${campaignsTable(rows)}`,
-  )
 }
