@@ -1,7 +1,7 @@
 import { currentCommit, forgetShellServers } from '@inorder/harness'
 import { Command, InvalidArgumentError } from 'commander'
 import pc from 'picocolors'
-import { type Benchmark, type BenchmarkOptions, type BenchmarkResult, wanted } from './benchmark.ts'
+import { type Benchmark, type BenchmarkOptions, type BenchmarkResult, formatEnvironment, wanted } from './benchmark.ts'
 import { citus } from './citus.ts'
 import { debezium } from './debezium.ts'
 import { everyday } from './everyday.ts'
@@ -110,11 +110,7 @@ async function report({ name: bench }: Benchmark, given: BenchmarkResult, { json
       console.log(colours[verdict === 'reached' ? 'green' : verdict === 'near' ? 'yellow' : 'red'](describe(figure)))
   }
   for (const what of broken) console.log(colours.red(`BROKEN ${what}`))
-  console.log(
-    `\n${Object.entries(environment)
-      .map(([key, value]) => `${key} ${value}`)
-      .join(', ')}`,
-  )
+  console.log(`\n${formatEnvironment(environment)}`)
   const document = {
     bench,
     commit,

@@ -49,3 +49,9 @@ export interface BenchmarkResult {
 export function wanted(only: readonly string[] | undefined, part: string): boolean {
   return only === undefined || only.some((name) => part.startsWith(name))
 }
+
+export function formatEnvironment(environment: BenchmarkResult['environment']): string {
+  return Object.entries(environment)
+    .map(([key, value]) => `${key} ${value}`)
+    .join(', ')
+}

@@ -2,6 +2,8 @@ export interface Table {
   readonly title: string
   readonly head: readonly string[]
   readonly rows: readonly (readonly string[])[]
+  /** A saved result leaves this table out, because it compares the code with an earlier version. */
+  readonly isUnsaved?: true
 }
 
 /** A Markdown table, padded so that it also reads well in a terminal. */

@@ -40,6 +40,7 @@ export async function measureInsert({ repetitions, say }: BenchmarkContext): Pro
     tables: [
       {
         title: `Server CPU of one enqueue in µs, median of ${count} turns. Gross is the whole transaction, net what the event adds`,
+        isUnsaved: true,
         head: ['', 'working tree', `release ${release}`, 'ratio'],
         rows: compared.map(({ cost, ours, theirs, ratio }) => [cost, ...[ours, theirs, ratio].map(rounded)]),
       },
