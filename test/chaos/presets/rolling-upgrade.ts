@@ -45,10 +45,8 @@ async function refuseOlderSchema({ postgres, unexpected, faults }: Fixture): Pro
   const pool = new pg.Pool({ connectionString: await postgres.createDatabase('older'), max: 8 })
   const outbox = createOutbox({ client: fromPg(pool) })
   await outbox.migrate()
-  const { rows } = await pool.query<{ name: string }>(
-    'delete from outbox.migrations where name = (select max(name) from outbox.migrations) returning name',
-  )
-  const missing = rows[0]?.name ?? ''
+  const missing = '0007-one-check'
+  await pool.query('delete from outbox.migrations where name = $1', [missing])
   faults.strike('schema behind')
   const refusal = await outbox
     .relay({ publisher: memoryPublisher(memoryBroker()) })

@@ -12,9 +12,7 @@ describe('an outbox that cannot be served', () => {
   it('is reported by its name, disturbs no other, and is served once it can be', async () => {
     await using fixture = await manyFixture()
     await fixture.create('good', 'behind')
-    const { rows } = await fixture.pool.query<{ name: string }>(
-      'delete from behind.migrations where name = (select max(name) from behind.migrations) returning name',
-    )
+    await fixture.pool.query(`delete from behind.migrations where name = '0007-one-check'`)
     const relays = await fixture.serve({ outboxes: fixture.listed('missing', 'good', 'behind'), ...idle })
     await fixture.when(() => fixture.changes.length === 2)
     expect(fixture.changes.toSorted((a, b) => String(a.outbox).localeCompare(String(b.outbox)))).toMatchObject([
@@ -30,7 +28,7 @@ describe('an outbox that cannot be served', () => {
         .toSorted(),
     ).toEqual(['behind', 'missing'])
     await fixture.create('missing')
-    await fixture.pool.query('insert into behind.migrations (name) values ($1)', [rows[0]?.name])
+    await fixture.pool.query(`insert into behind.migrations (name) values ('0007-one-check')`)
     await fixture.when(() => fixture.changes.filter(({ ok }) => ok).length === 2)
     await fixture.insert('missing', 'found')
     await fixture.when(() => fixture.delivered.includes('found'))
