@@ -44,7 +44,8 @@ describe.concurrent('sqsFifoReceiver', async () => {
     const publisher = sqsFifoPublisher({ config, queue })
     const events = run(length, { payload: Buffer.from(JSON.stringify('x'.repeat(bytes))) })
     await publisher.connect(patience())
-    await publishAll(publisher, events)
+    // Each event gets its own deadline, because a new emulator on a busy machine can need over 10 seconds for ten large events.
+    for (const event of events) await publishAll(publisher, [event])
     await publisher.close()
     return events.map(({ eventId }) => eventId)
   }
