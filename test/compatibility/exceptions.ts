@@ -26,9 +26,10 @@ export const exceptions: readonly Exception[] = [
       'packages/cli/test/golden/migrate-status.json.txt: JSON [0].applied',
       'packages/cli/test/golden/migrate-status.txt: wording',
       'packages/core/test/postgres/migrations/locks-and-rights.test.ts: the optional steps of an inbox get one try while a backup holds its table, and run later',
+      'test/docs/sql-samples.test.ts: the page about the schema matches the migrations',
     ],
     kind: 'new migration',
-    reason: 'The applied migrations now end with `0008-less-wal`.',
+    reason: 'The applied migrations now end with `0008-less-wal`, which changes the default of `event_id`.',
   },
 ]
 

@@ -15,7 +15,7 @@ export type Exception = {
 } & (
   | { readonly kind: 'corrected wrong result' | 'security fix'; readonly guard: Guard }
   | {
-      /** A list of migrations has one more name. */
+      /** A list of migrations has one more name, or a description of the schema shows what that migration has changed. */
       readonly kind: 'new migration'
       readonly guard: 'tests'
     }
