@@ -44,11 +44,11 @@ const pages = [
   'topics/delete-events.md',
 ]
 const lines = [
-  ...[...pages, 'manual/4-publish.md', 'reference/sql-schema.md'].flatMap(linesOf),
-  // The other commands of the changelog have placeholders, or need a broker's reader.
-  ...linesOf('../packages/core/CHANGELOG.md').filter(({ words }) =>
-    /^(pause|doctor|migrate|status)/.test(commandOf(words)),
-  ),
+  ...[...pages, 'manual/4-publish.md'].flatMap(linesOf),
+  // The other commands of these two pages have placeholders, or need a broker's reader.
+  ...['../packages/core/CHANGELOG.md', 'reference/sql-schema.md']
+    .flatMap(linesOf)
+    .filter(({ words }) => /^(pause|doctor|migrate|status)/.test(commandOf(words))),
 ]
 const names = ({ page, words }: Line): [string, Line] => [`${words.join(' ')}, of ${page}`, { page, words }]
 
