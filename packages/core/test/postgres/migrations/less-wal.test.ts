@@ -130,6 +130,22 @@ describe.each(kinds)('an $kind without the step', (target) => {
        create event trigger frozen on ddl_command_start execute function refuse()`,
       '',
     ],
+    [
+      'the table of events is a view',
+      `alter table ${events} rename to stored; create view ${events} as table ${target.schema}.stored`,
+      '',
+    ],
+    [
+      'the table of events is a foreign table',
+      `alter table ${events} rename to stored; create foreign data wrapper far; create server far foreign data wrapper far;
+       create foreign table ${events} (event_id uuid, lane bigint) server far`,
+      '',
+    ],
+    [
+      'the table of events is partitioned',
+      `alter table ${events} rename to stored; create table ${events} (like ${target.schema}.stored) partition by list (topic)`,
+      '',
+    ],
   ])('lets a program start that migrates, if %s', async (_, prepare, options) => {
     const { pool, migrate } = await withoutStep(target)
     await pool.query(prepare)
