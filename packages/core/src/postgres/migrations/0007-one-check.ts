@@ -1,5 +1,5 @@
 import { type Names, quoteBody } from '../schema/names.ts'
-import { type Migration, orReplace } from './migration.ts'
+import { type Migration, orReplace, withLockTimeout } from './migration.ts'
 
 /** The checks of the first step: name, condition, what it demands, and the value to show. */
 const checks = [
@@ -89,13 +89,7 @@ ${checks
 end
 `)}`,
     `grant execute on function ${names.quotedSchema}.check_event to public`,
-    `do ${quoteBody(`declare
-  usual text := current_setting('lock_timeout');
-begin
-  perform set_config('lock_timeout', '5s', true);
-  lock table ${names.table('events')} in share update exclusive mode;
-  perform set_config('lock_timeout', usual, true);
-end`)}`,
+    withLockTimeout('5s', `lock table ${names.table('events')} in share update exclusive mode`),
     `alter table ${names.table('events')}
   ${[...checks.map(([name]) => name), 'valid_event'].map((name) => `drop constraint if exists ${name},`).join('\n  ')}
   add constraint valid_event check (${names.quotedSchema}.check_event(${columns.map((column) => column.split(' ')[0]).join(', ')})) not valid`,

@@ -1,5 +1,5 @@
-import { type Names, quoteBody } from '../schema/names.ts'
-import type { Migration } from './migration.ts'
+import type { Names } from '../schema/names.ts'
+import { type Migration, withLockTimeout } from './migration.ts'
 
 /** The form of `newEventId`: 48 bits of milliseconds, the version 7, and the rest of a random UUID. `uuidv7()` needs PostgreSQL 18. */
 const orderedIdSql = `(lpad(to_hex(floor(date_part('epoch', clock_timestamp()) * 1000)::bigint), 12, '0') || '7' || substr(gen_random_uuid()::text, 16))::uuid`
@@ -12,14 +12,11 @@ const orderedIdSql = `(lpad(to_hex(floor(date_part('epoch', clock_timestamp()) *
  * autovacuum give way. A role that does not own the table is refused before that wait.
  */
 function separatePayloadsSql(names: Names): string {
-  return `do ${quoteBody(`declare
-  usual text := current_setting('lock_timeout');
-begin
-  -- This lock stops no writer, and autovacuum gives way only after deadlock_timeout.
-  perform set_config('lock_timeout', '5s', true);
-  alter table ${names.table('events')} set (toast_tuple_target = 512);
-  perform set_config('lock_timeout', usual, true);
-end`)}`
+  return withLockTimeout(
+    '5s',
+    `alter table ${names.table('events')} set (toast_tuple_target = 512)`,
+    'This lock stops no writer, and autovacuum gives way only after deadlock_timeout.',
+  )
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Names } from '../schema/names.ts'
+import { type Names, quoteBody } from '../schema/names.ts'
 
 /**
  * One step of the schema's history. Its name and its statements never change once released; there is no way down. Every
@@ -20,4 +20,15 @@ export interface Migration {
 
 export function orReplace(createFunction: string): string {
   return createFunction.replace(/^create function /, 'create or replace function ')
+}
+
+/** Lets one statement wait longer for its lock than the other statements of its step, whose limit protects the writers. */
+export function withLockTimeout(timeout: `${number}s`, statement: string, comment?: string): string {
+  return `do ${quoteBody(`declare
+  usual text := current_setting('lock_timeout');
+begin${comment === undefined ? '' : `\n  -- ${comment}`}
+  perform set_config('lock_timeout', '${timeout}', true);
+  ${statement};
+  perform set_config('lock_timeout', usual, true);
+end`)}`
 }
