@@ -110,7 +110,8 @@ function authorityAdvice(cause: unknown, tls: SecureContextOptions | undefined):
     !/SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_UNTRUSTED/.test(String((cause as { code?: unknown } | null)?.code))
   )
     return ''
-  // The option `ca` replaces all other authorities for every endpoint, also those of NODE_EXTRA_CA_CERTS.
+  // The option `ca` replaces all other authorities for every endpoint, also the authorities in the file that
+  // NODE_EXTRA_CA_CERTS names.
   return tls?.ca === undefined
     ? '. The certificate is not trusted: if it has a private authority, add that authority to the file that NODE_EXTRA_CA_CERTS names, and restart'
     : '. The certificate is not trusted: add its authority to tls.ca, because that option replaces the public authorities'
