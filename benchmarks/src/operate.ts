@@ -5,7 +5,13 @@ import { rounded } from './figure.ts'
 import { fill } from './fill.ts'
 import { sinkPublisher } from './peers/contenders/inorder.ts'
 import { createSink } from './peers/sink.ts'
-import { type BenchmarkServer, openOutbox, type OutboxUnderTest, startBenchmarkServer } from './server.ts'
+import {
+  type BenchmarkServer,
+  openOutbox,
+  type OutboxUnderTest,
+  readWalPosition,
+  startBenchmarkServer,
+} from './server.ts'
 import { mean, meanRatio } from './statistics.ts'
 
 const historyRows = 100_000
@@ -97,20 +103,19 @@ async function outboxWithHistory(server: BenchmarkServer, key: string): Promise<
 async function drainOnce({ pool, outbox }: OutboxUnderTest, key: string, eventsOfARound: number): Promise<Round> {
   const read = async (value: string): Promise<number> =>
     Number((await pool.query<{ n: string }>(`select ${value} n`)).rows[0]?.n)
-  const wal = "pg_current_wal_insert_lsn() - '0/0'"
   await pool.query('vacuum outbox.events')
   // After a checkpoint, the first change of each page writes the whole page to the WAL. That is most of what random keys cost.
   await pool.query('checkpoint')
   await fill(pool, { rows: eventsOfARound, key, payload })
   const sink = createSink({ perRunMs: 0, perEventMs: 0 })
   await using relay = outbox.relay({ publisher: sinkPublisher(sink), onSignal: () => undefined })
-  const [walBefore, beganAt] = [await read(wal), performance.now()]
+  const [walBefore, beganAt] = [await readWalPosition(pool), performance.now()]
   await relay.drain()
   if (sink.delivered !== eventsOfARound)
     throw new Error(`The relay published ${sink.delivered} of ${eventsOfARound} events.`)
   return {
     perSecond: (1000 * eventsOfARound) / (performance.now() - beganAt),
-    walBytes: ((await read(wal)) - walBefore) / eventsOfARound,
+    walBytes: ((await readWalPosition(pool)) - walBefore) / eventsOfARound,
     indexBytes: await read(
       "pg_relation_size(to_regclass('outbox.key_history')) / (select count(*) from outbox.events)",
     ),

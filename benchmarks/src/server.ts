@@ -100,6 +100,12 @@ export async function readEnvironment(client: pg.Client): Promise<Record<string,
   }
 }
 
+/** The bytes that the server has put into its WAL so far, including those that are not on the disk yet. */
+export async function readWalPosition(client: pg.Client | pg.Pool): Promise<number> {
+  const { rows } = await client.query<{ bytes: string }>("select pg_current_wal_insert_lsn() - '0/0' bytes")
+  return Number(rows[0]?.bytes)
+}
+
 function databaseOf(url: string): string {
   return decodeURIComponent(new URL(url).pathname.slice(1))
 }

@@ -30,7 +30,12 @@ export interface RelayProcess extends AsyncDisposable {
 
 const relayProgram = fileURLToPath(new URL('relay-process.mjs', import.meta.url))
 
-function inorder(name: string, client: 'kafkajs' | 'platformatic', checkout: string, keepsRows = true): Contender {
+function inorder(
+  name: string,
+  client: 'kafkajs' | 'platformatic',
+  checkout: string,
+  { keepsRows = true } = {},
+): Contender {
   return {
     name,
     keepsRows,
@@ -117,7 +122,7 @@ const outboxRouter = {
   'transforms.outbox.table.fields.additional.placement': 'type:header:eventType',
 }
 
-function debezium(name: string, { javaOptions, worker, connector }: Tuning, keepsRows = true): Contender {
+function debezium(name: string, { javaOptions, worker, connector }: Tuning, { keepsRows = true } = {}): Contender {
   return {
     name,
     keepsRows,
@@ -165,6 +170,6 @@ export function contendersWith(other: string | undefined): Contender[] {
 
 /** These contenders keep no row of a published event. Debezium's event router ignores the deletes that it finds in the WAL. */
 export const contendersWithoutRows: readonly Contender[] = [
-  inorder('inorder kafkajs', 'kafkajs', repository, false),
-  debezium('debezium tuned', tuned, false),
+  inorder('inorder kafkajs', 'kafkajs', repository, { keepsRows: false }),
+  debezium('debezium tuned', tuned, { keepsRows: false }),
 ]

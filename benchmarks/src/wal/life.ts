@@ -2,7 +2,7 @@ import { createRandom, type Random } from '@inorder/harness'
 import pg from 'pg'
 import { fill } from '../fill.ts'
 import { orderOf } from '../pipeline/payloads.ts'
-import { type BenchmarkServer, openClient } from '../server.ts'
+import { type BenchmarkServer, openClient, readWalPosition } from '../server.ts'
 import { type EventTable, openInboxTable, openOutboxTable } from './tables.ts'
 
 export interface Case {
@@ -39,7 +39,7 @@ export async function walOfALife(server: BenchmarkServer, given: Case, load: Loa
   await using _pool = { [Symbol.asyncDispose]: () => pool.end() }
   await using table = await (given.table === 'inbox'
     ? openInboxTable(pool)
-    : openOutboxTable(pool, eventsOfAStep, given.keepsNoRows === true))
+    : openOutboxTable(pool, eventsOfAStep, given))
   const newIdSql = given.hasRandomIds ? 'gen_random_uuid()' : 'uuidv7()'
   const oldRows = given.keepsNoRows ? 0 : oldEventsInSteps * eventsOfAStep
   await fill(sql, {
@@ -58,8 +58,6 @@ export async function walOfALife(server: BenchmarkServer, given: Case, load: Loa
   await table.start()
 
   const random = createRandom(1)
-  const readPosition = async (): Promise<number> =>
-    Number((await sql.query<{ bytes: string }>("select pg_current_wal_insert_lsn() - '0/0' bytes")).rows[0]?.bytes)
 
   async function play(step: number): Promise<void> {
     const { rows } = await sql.query<{ id: string }>(`select ${newIdSql} id from generate_series(1, ${eventsOfAStep})`)
@@ -80,9 +78,9 @@ export async function walOfALife(server: BenchmarkServer, given: Case, load: Loa
   }
 
   for (let step = 1; step <= 2 * keptSteps; step++) await play(step)
-  const before = await readPosition()
+  const before = await readWalPosition(sql)
   for (let step = 1; step <= keptSteps; step++) await play(2 * keptSteps + step)
-  return ((await readPosition()) - before) / (keptSteps * eventsOfAStep)
+  return ((await readWalPosition(sql)) - before) / (keptSteps * eventsOfAStep)
 }
 
 /** Payloads of one size would fit exactly into the gaps of their predecessors, so the size varies by a fifth to each side. */

@@ -46,7 +46,11 @@ function createCountdown(): {
   }
 }
 
-export async function openOutboxTable(pool: pg.Pool, eventsOfAStep: number, keepsNoRows: boolean): Promise<EventTable> {
+export async function openOutboxTable(
+  pool: pg.Pool,
+  eventsOfAStep: number,
+  { keepsNoRows }: { readonly keepsNoRows?: true },
+): Promise<EventTable> {
   const [outbox, { count, until }] = [createOutbox({ client: fromPg(pool) }), createCountdown()]
   await outbox.migrate()
   // With this limit, the relay stores the outcomes of a step at once, and does not wait a second for more.
