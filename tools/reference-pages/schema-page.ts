@@ -13,6 +13,9 @@ interface Column {
   readonly value: string | null
 }
 
+/** The page shows these words for the default of `event_id`, whose expression is too long for a cell. */
+const orderedId = 'a UUID of version 7'
+
 const fullName = ({ relname, attname }: Column): string => `${relname}.${attname}`
 
 /** The page about a migrated outbox, and about an inbox that this function creates. The same migrations always give the same text. */
@@ -64,7 +67,7 @@ async function columnsOf(pool: pg.Pool, schema: string): Promise<Column[]> {
   const { rows: columns } = await pool.query<Column>(
     `select relname, attname, format_type(atttypid, atttypmod) "type", attnotnull,
   case when attidentity <> '' then 'identity' when attgenerated <> '' then 'generated'
-    when pg_get_expr(adbin, adrelid) ~ 'clock_timestamp.*gen_random_uuid' then 'a UUID of version 7'
+    when pg_get_expr(adbin, adrelid) ~ 'clock_timestamp.*gen_random_uuid' then '${orderedId}'
     else pg_get_expr(adbin, adrelid) end value
 from pg_attribute join pg_class c on c.oid = attrelid left join pg_attrdef on adrelid = attrelid and adnum = attnum
 where relnamespace = $1::regnamespace and relkind = 'r' and attnum > 0 and not attisdropped order by relname, attnum`,
@@ -98,8 +101,7 @@ function tableText(table: string, meaning: TableMeanings[string], columns: reado
   const rows = columns
     .filter(({ relname }) => relname === table)
     .map(({ attname, type, attnotnull, value }) => {
-      const text =
-        value === null ? '' : ['identity', 'generated', 'a UUID of version 7'].includes(value) ? value : `\`${value}\``
+      const text = value === null ? '' : ['identity', 'generated', orderedId].includes(value) ? value : `\`${value}\``
       return `| \`${attname}\` | ${type} | ${attnotnull ? '' : 'yes'} | ${text} | ${meaning.columns[attname] ?? ''} |`
     })
   return `${meaning.text}
