@@ -19,11 +19,7 @@ export interface StandbyServer extends PostgresServer {
   promote(): Promise<void>
 }
 
-/**
- * Starts a private PostgreSQL that follows another one of this process, from a copy of its files in backup mode. Files
- * must not disappear during the copy, so nothing may be dropped on the primary until this has resolved. It answers
- * queries.
- */
+/** Starts a private PostgreSQL that follows another one of this process, from a copy of its files in backup mode. It answers queries. */
 export async function startStandby(primary: PostgresServer, options: StandbyOptions = {}): Promise<StandbyServer> {
   const { via = primary.port, settings = {} } = options
   const source = `host=127.0.0.1 port=${via} user=postgres`
@@ -52,13 +48,13 @@ export interface BaseBackup extends AsyncDisposable {
 
 /**
  * Takes a base backup of a running server with PostgreSQL's low-level API, because the packages from npm have neither `pg_dump` nor
- * `pg_basebackup`. As for a standby, nothing may be dropped on the server until this has resolved.
+ * `pg_basebackup`.
  */
 export async function takeBaseBackup(server: PostgresServer): Promise<BaseBackup> {
   const folder = createServerFolder('backup')
   const [original, saved] = [clusterIn(server.folder), clusterIn(folder.path)]
   await writeFile(join(saved, 'backup_label'), await backup(server, () => copyCluster(original, saved)))
-  await copyFolder(join(original, 'pg_wal'), saved)
+  await copyLiveFolder(join(original, 'pg_wal'), saved)
   return {
     restore: () =>
       startCluster({ major: server.major }, async (cluster, { user }) => {
@@ -90,11 +86,26 @@ async function backup(primary: PostgresServer, copy: () => Promise<void>): Promi
 }
 
 /** Uses `cp`, which is a hundred times faster than Node's copy. */
-const copyFolder = (from: string, to: string): Promise<unknown> => promisify(execFile)('cp', ['-R', from, to])
+const copyFolder = (from: string, to: string): Promise<unknown> =>
+  promisify(execFile)('cp', ['-R', from, to], { env: { ...process.env, LC_ALL: 'C' } })
+
+/**
+ * A running server deletes files at any time, such as its caches after an automatic ANALYZE. A backup does not need a file that has
+ * vanished during the copy. `cp` reports such a file and still copies all others.
+ */
+async function copyLiveFolder(from: string, to: string): Promise<void> {
+  try {
+    await copyFolder(from, to)
+  } catch (error) {
+    const complaints = ((error as { stderr?: string }).stderr ?? '').trim().split('\n')
+    const hasVanished = (line: string): boolean => line.includes(from) && line.endsWith('No such file or directory')
+    if (!complaints.every(hasVanished)) throw error
+  }
+}
 
 /** Leaves out the WAL, which is complete only after the backup has ended. */
 async function copyCluster(from: string, to: string): Promise<void> {
-  await copyFolder(from, to)
+  await copyLiveFolder(from, to)
   const leftOut = ['postmaster.pid', 'postmaster.opts', 'pg_wal', 'pg_replslot', 'pg_stat_tmp']
   await Promise.all(leftOut.map((name) => rm(join(to, name), { recursive: true, force: true })))
   const emptied = ['pg_wal/archive_status', 'pg_replslot', 'pg_stat_tmp']

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs'
 import pg from 'pg'
 import { beforeAll, describe, expect, inject, onTestFinished, test, vi } from 'vitest'
-import { freshDatabase, startPostgres } from '../src/index.ts'
+import { freshDatabase, startPostgres, takeBaseBackup } from '../src/index.ts'
 import { descendantsOf, isAlive } from '../src/process-tree.mjs'
+import type { BaseBackup } from '../src/standby.ts'
 
 async function query(url: string, text: string): Promise<Record<string, unknown>[]> {
   const client = new pg.Client({ connectionString: url })
@@ -29,6 +30,29 @@ test('a stopped server leaves no process and no folder', async () => {
 test('a durable server syncs its commits, which a benchmark cannot notice', async () => {
   await using server = await startPostgres({ durable: true })
   expect(await query(server.url(), 'SHOW fsync')).toEqual([{ fsync: 'on' }])
+})
+
+test('a base backup can be restored, although the server deleted files while they were copied', async () => {
+  await using server = await startPostgres()
+  await query(server.url(), 'create table stock as select generate_series(1, 1000) item')
+  // PostgreSQL deletes the files of these tables at each commit.
+  const shortLivedTables = `do $$ begin
+  for n in 1..100 loop execute format('create temporary table brief_%s (item int) on commit drop', n); end loop;
+end $$`
+  const copying = new AbortController()
+  async function deleteFiles(): Promise<void> {
+    while (!copying.signal.aborted) await query(server.url(), shortLivedTables)
+  }
+  /** A single copy meets a deletion in only about one case of three. */
+  async function takeTenBackups(): Promise<BaseBackup> {
+    for (let count = 1; count < 10; count++) await (await takeBaseBackup(server))[Symbol.asyncDispose]()
+    return takeBaseBackup(server)
+  }
+  const [taken] = await Promise.all([takeTenBackups().finally(() => copying.abort()), deleteFiles()])
+  await using backup = taken
+
+  await using restored = await backup.restore()
+  expect(await query(restored.url(), 'select count(*)::int items from stock')).toEqual([{ items: 1000 }])
 })
 
 test('an unsupported major version is refused', async () => {
