@@ -82,7 +82,8 @@ describe('sqsFifoReceiver', async () => {
   const casesWith = (form: Partial<SqsFifoPublisherOptions>): ReturnType<typeof receiverCases> =>
     receiverCases({
       createPublisher: () => publisherOf(form),
-      // While a page is kept hidden, each waiting poll costs the emulator much CPU time, so the replicas poll less than by default.
+      // While a poll waits behind a hidden message, each renewal of a visibility timeout starts another busy loop in ElasticMQ.
+      // Those loops end only when no poll waits, so the replicas poll less than by default.
       createReceiver: (topic) => receiverOf(topic, { visibilityTimeoutMs: 1000, concurrency: 3 }),
       createTopic: (topic) => direct.createQueue(`${topic}.fifo`),
       sendForeign,
