@@ -44,20 +44,6 @@ function goingOnAfterTexts(path: string, content: string): string {
   return `import { expectAndGoOn, waitAndGoOn } from '${import.meta.resolve('./going-on.ts')}'; ${changed}`
 }
 
-/**
- * Gives the released contract for SQS the replicas of today's test, which says why ElasticMQ needs them. No expectation changes.
- * An exception cannot do this, because the test misses its time limit only on a slow machine.
- */
-function withFewerPolls(path: string, content: string): string {
-  if (path !== 'packages/relay-sqs-fifo/test/receiver.test.ts') return content
-  const replica = 'createReceiver: (topic) => receiverOf(topic, { visibilityTimeoutMs: 1000'
-  if (!content.includes(`${replica} })`))
-    throw new Error(
-      `${path} of ${latestRelease} no longer has replicas with the default concurrency. Remove withFewerPolls.`,
-    )
-  return content.replace(replica, `${replica}, concurrency: 3`)
-}
-
 /** Puts today's sources under the tests in this copy of the latest release. */
 export async function prepareReleasedTests(folder: string): Promise<void> {
   const sources = sourcesSince(folder)
@@ -66,7 +52,7 @@ export async function prepareReleasedTests(folder: string): Promise<void> {
     if (path.endsWith('.test.ts') && leftOut.some((pattern) => pattern.test(path))) await rm(file)
     else {
       const redirected = redirectImports(path, await readFile(file, 'utf8'), sources)
-      await writeFile(file, withFewerPolls(path, goingOnAfterTexts(path, redirected)))
+      await writeFile(file, goingOnAfterTexts(path, redirected))
     }
   }
   for (const name of await readdir(join(folder, 'packages'))) {
