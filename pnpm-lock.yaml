@@ -210,6 +210,9 @@ catalogs:
     kysely:
       specifier: 0.28.19
       version: 0.28.19
+    kysely-0.28.10:
+      specifier: npm:kysely@0.28.10
+      version: 0.28.10
     kysely-0.29:
       specifier: npm:kysely@0.29.10
       version: 0.29.10
@@ -1050,6 +1053,9 @@ importers:
       kysely:
         specifier: 'catalog:'
         version: 0.28.19
+      kysely-0.28.10:
+        specifier: 'catalog:'
+        version: kysely@0.28.10
       kysely-0.29:
         specifier: 'catalog:'
         version: kysely@0.29.10
@@ -5859,6 +5865,10 @@ packages:
     resolution: {integrity: sha512-6URO7pnqtOnyvSsXfW6+8C9j1lfcicxUCysXO0RgMtHTZ96HqCXh29op8iabeQW5JeIc8dJWwzSdJVWDokeScQ==}
     engines: {node: ^20.19.0 || >=22.12.0}
     hasBin: true
+
+  kysely@0.28.10:
+    resolution: {integrity: sha512-ksNxfzIW77OcZ+QWSAPC7yDqUSaIVwkTWnTPNiIy//vifNbwsSgQ57OkkncHxxpcBHM3LRfLAZVEh7kjq5twVA==}
+    engines: {node: '>=20.0.0'}
 
   kysely@0.28.19:
     resolution: {integrity: sha512-sXoKWuQjtorwxDLiws0ZSPGGne/hs+fGHIII7vXquSBFgHwLXgFIHN9tTv3kNdVkJ5d3xtXC84GjjWMYLqdFWg==}
@@ -12403,6 +12413,8 @@ snapshots:
       unbash: 6.0.4
       yaml: 2.9.1
       zod: 4.6.7
+
+  kysely@0.28.10: {}
 
   kysely@0.28.19: {}
 

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { beforeRefusal } from '../postgres/connection/foreign-enqueues.ts'
 import { keepOpenFor, transactionInTurn } from '../postgres/connection/open-transactions.ts'
 import { OutboxError } from '../contract/errors.ts'
 import type { EventSchemas, SchemasOf } from '../write/event-registry.ts'
@@ -138,7 +139,8 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     input: EventInput | readonly EventInput[],
     given?: EnqueueOptions,
   ): Promise<Enqueued | Enqueued[]> {
-    const enqueued: Promise<Enqueued | Enqueued[]> = write(tx, input, given).catch((error: unknown) => {
+    const enqueued: Promise<Enqueued | Enqueued[]> = write(tx, input, given).catch(async (error: unknown) => {
+      await beforeRefusal(tx)
       // The caller of the transaction gets the error from its end. It must not appear a second time as unhandled.
       if (client.saysRolledBack?.(error) === true) enqueued.catch(() => undefined)
       throw error

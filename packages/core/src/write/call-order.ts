@@ -1,8 +1,9 @@
 import { OutboxError } from '../contract/errors.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import { noop } from '../kit/waits.ts'
+import { ForeignEnqueue } from '../postgres/connection/foreign-enqueues.ts'
 import { behindHandle } from '../postgres/connection/handle.ts'
-import { keepBeforeSavepoints, type ReusedSession, transactionOf } from '../postgres/connection/open-transactions.ts'
+import { type ReusedSession, transactionOf } from '../postgres/connection/open-transactions.ts'
 
 /**
  * The calls of each transaction that have not sent all their events yet, in the order in which they were made. The key stands for one
@@ -20,9 +21,10 @@ const lines = new WeakMap<object, Set<CallTurn>>()
 export class CallTurn {
   readonly #key: object
   readonly #line: Set<CallTurn>
-  /** These two are only for a transaction that the application has begun itself. Our own transactions wait for their calls. */
-  readonly #isCurrent: (() => boolean) | undefined
-  readonly #letSavepointsBegin: (() => void) | undefined
+  /** It is set only in a transaction that the application has begun itself. Our own transactions wait for their calls. */
+  readonly #foreign: ForeignEnqueue | undefined
+  /** The library does not show its transaction, so the line belongs to the handle. One handle may stand for the transactions of many requests. */
+  readonly #mayShareLine: boolean = false
   #resume: () => void = noop
 
   constructor(tx: unknown, session: ReusedSession | Promise<SqlSession>) {
@@ -31,8 +33,8 @@ export class CallTurn {
       const current = (): object | undefined =>
         session instanceof Promise ? undefined : session.currentTransaction?.()
       const began = current()
-      this.#isCurrent = () => current() === began
-      this.#letSavepointsBegin = keepBeforeSavepoints(tx, this.#isCurrent)
+      this.#foreign = new ForeignEnqueue(tx, () => current() === began)
+      this.#mayShareLine = began === undefined
       key = began ?? (Object(behindHandle(tx)) as object)
     }
     this.#key = key
@@ -55,11 +57,21 @@ export class CallTurn {
    * @throws OutboxError NOT_IN_TRANSACTION
    */
   requireSameTransaction(): void {
-    if (this.#isCurrent?.() !== false) return
+    if (this.#foreign?.isCurrent() !== false) return
     throw new OutboxError(
       'NOT_IN_TRANSACTION',
       'The transaction ended while its events were being checked, so nothing was enqueued. Await enqueue before you commit or roll back.',
     )
+  }
+
+  /**
+   * The call has asked for the locks of its keys. In a shared line it must not keep its place meanwhile, because the transaction that holds
+   * those keys may have the next call. If the next call is of the same transaction, it begins with its locks too, and one connection
+   * answers in order. So a single insert still comes before the insert of the next call.
+   */
+  askedForLocks(answer: Promise<unknown>, inserts: number): void {
+    this.#foreign?.askedForLocks(answer)
+    if (this.#mayShareLine && inserts === 1) this.letNextCallSend()
   }
 
   /** The call has sent its last insert. */
@@ -73,6 +85,6 @@ export class CallTurn {
   /** The call has its result, or has failed. */
   end(): void {
     this.letNextCallSend()
-    this.#letSavepointsBegin?.()
+    this.#foreign?.end()
   }
 }

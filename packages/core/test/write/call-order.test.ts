@@ -5,7 +5,7 @@ import { createOutbox, defineEvents, fromPg } from '../../src/index.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 import { gate } from '../support/gate.ts'
 
-// transaction-promises.ts tests the order of overlapping calls with each database library.
+// transaction-promises.ts and overlap-promises.ts test overlapping calls with each database library.
 
 const pool = new pg.Pool({ connectionString: await freshOutbox(), max: 1 })
 const client = fromPg(pool)
@@ -42,6 +42,19 @@ describe('a schema that hangs', () => {
     await expect(late).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
     await outbox.close()
     expect(await keys()).toEqual(['next'])
+  })
+
+  it('does not keep a refused call of the same transaction from rejecting', { timeout: 20_000 }, async () => {
+    const { outbox, endHang } = hangingOutbox()
+    const tx = await pool.connect()
+    await tx.query('begin')
+    const late = outbox.enqueue(tx, { type: 'hangs', payload: 'late' }).catch((error: unknown) => error)
+    const refusal = await outbox.enqueue(tx, { type: 'quick', payload: 7 as never }).catch((error: unknown) => error)
+    await tx.query('rollback')
+    tx.release()
+    endHang()
+    expect([refusal, await late]).toMatchObject([{ code: 'EVENT_INVALID' }, { code: 'NOT_IN_TRANSACTION' }])
+    expect(await keys()).toEqual([])
   })
 
   it("neither delays nor joins the application's next transaction on the same client", {

@@ -1,7 +1,9 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { OutboxError } from '../../contract/errors.ts'
+import { beforeSavepoint, foreignEnqueuesIn } from './foreign-enqueues.ts'
 import { unlessCursorBlocks } from './forgotten-cursor.ts'
-import { behindHandle, resultOf, watchedOf } from './handle.ts'
+import { behindHandle, refuseEnded, resultOf, watchedOf } from './handle.ts'
+import { backendPidStatement } from './session.sql.ts'
 import type { SqlClient, SqlSession } from '../../contract/sql-client.ts'
 import { noop } from '../../kit/waits.ts'
 
@@ -99,32 +101,6 @@ export function keepOpenFor<T>(tx: unknown, enqueue: Promise<T>): Promise<T> {
   return call
 }
 
-interface ForeignEnqueue {
-  /** It never rejects. */
-  readonly ended: Promise<void>
-  /** False once its transaction has ended, although its handle may be in use again. */
-  readonly isCurrent: () => boolean
-}
-
-/** The enqueues in flight in transactions that the application has begun itself, by the library's own object. */
-const foreignEnqueues = new WeakMap<object, Set<ForeignEnqueue>>()
-
-/**
- * Makes a later savepoint wait for an enqueue in a transaction that the application has begun itself. The enqueue would otherwise
- * fall into that savepoint, and vanish with its rollback. Returns the function to call when the enqueue has ended.
- */
-export function keepBeforeSavepoints(tx: unknown, isCurrent: () => boolean): () => void {
-  const key = Object(behindHandle(tx)) as object
-  let end: () => void = noop
-  const enqueue = { ended: new Promise<void>((resolve) => (end = resolve)), isCurrent }
-  const enqueues = (foreignEnqueues.get(key) ?? new Set()).add(enqueue)
-  foreignEnqueues.set(key, enqueues)
-  return () => {
-    enqueues.delete(enqueue)
-    end()
-  }
-}
-
 /** A session on a handle that the application may use for one transaction after another, such as a client of pg. */
 export interface ReusedSession extends SqlSession {
   /** Returns an object that stands for the transaction that is open now, if the library shows that. */
@@ -147,7 +123,7 @@ export function slotsOf(tx: unknown): Set<number> | undefined {
  * would undo the work of another that reports success.
  */
 export async function transactionInTurn<Db, Given, T>(
-  client: Pick<SqlClient<unknown, Db, Given>, 'transaction' | 'revocable'>,
+  client: Pick<SqlClient<unknown, Db, Given>, 'session' | 'transaction' | 'revocable'>,
   db: Db,
   work: (tx: Given) => PromiseLike<T>,
 ): Promise<T> {
@@ -161,8 +137,10 @@ export async function transactionInTurn<Db, Given, T>(
       throw error
     })
   if (parent === undefined) {
-    for (const { ended, isCurrent } of [...(foreignEnqueues.get(Object(behindHandle(db)) as object) ?? [])])
-      if (isCurrent()) await ended
+    refuseEnded(db)
+    const earlier = foreignEnqueuesIn(db)
+    if (earlier.length > 0)
+      await beforeSavepoint(earlier, async () => (await client.session(db)).run(backendPidStatement))
     return client.transaction(db, hold)
   }
   // Twice, because a library may call back in another context.

@@ -6,6 +6,7 @@ import { cursorPromises } from './cursor-promises.ts'
 import { handlePromises } from './handle-promises.ts'
 import { handlerPromises } from './handler-promises.ts'
 import type { Features, OpenLibrary } from './library.ts'
+import { overlapPromises } from './overlap-promises.ts'
 import { refusalPromises } from './refusal-promises.ts'
 import { sessionPromises } from './session-promises.ts'
 import { stackNames, stackPromise } from './stack-promises.ts'
@@ -15,6 +16,9 @@ import { transactionPromises } from './transaction-promises.ts'
 export function clientPromises(name: string, features: Features, open: OpenLibrary): void {
   describe(`${name}: an event and its transaction`, () => {
     transactionPromises(open, features)
+  })
+  describe(`${name}: calls of enqueue that overlap`, () => {
+    overlapPromises(open, features)
   })
   describe(`${name}: the handle of outbox.transaction`, () => {
     handlePromises(open, features)

@@ -1,5 +1,6 @@
 import * as older from 'kysely'
 import type { Kysely, Transaction } from 'kysely'
+import * as lenient from 'kysely-0.28.10'
 import * as newer from 'kysely-0.29'
 import Cursor from 'pg-cursor'
 import { describe, expect, it } from 'vitest'
@@ -13,6 +14,8 @@ interface Tables {
 const inside = (tx: unknown): Transaction<Tables> => tx as Transaction<Tables>
 
 for (const [name, kysely] of [
+  // This version sends a late statement into the next transaction on its connection, where the other two refuse it.
+  ['Kysely 0.28.10', lenient as unknown as typeof older],
   ['Kysely 0.28', older],
   ['Kysely 0.29', newer as unknown as typeof older],
 ] as const) {
