@@ -1,6 +1,6 @@
 import type { RowSet, SqlConnector, SqlSession, Statement } from '../../contract/sql-client.ts'
 import { sqlFault } from './sql-state.ts'
-import { applySettingsStatement, serverLimitsStatement, type ServerSettings } from './session.sql.ts'
+import { applySettingsStatement, idleLimitMs, serverLimitsStatement, type ServerSettings } from './session.sql.ts'
 import { listenStatement } from './wake.sql.ts'
 import { type Connection, type ConnectionOptions, openConnection } from './connection.ts'
 import { explainConnection } from './connection-errors.ts'
@@ -90,10 +90,11 @@ export class PooledConnection implements Lent {
   transaction<T>(work: (session: TransactionSession) => Promise<T>): Promise<T> {
     const run: TransactionSession['run'] = (statement, options) => this.#send(statement, options?.moreMs)
     const session = { run, close: () => this.close() }
+    const { timeoutMs } = this.#patience
     return this.#orUnprepared(() =>
       inTransaction(session, {}, async () => {
         for (const statement of this.#prelude ?? []) await session.run(statement)
-        if (this.#limitsServer) await session.run(serverLimitsStatement(this.#patience.timeoutMs))
+        if (this.#limitsServer) await session.run(serverLimitsStatement(timeoutMs, timeoutMs / 2))
         return work(session)
       }),
     )
@@ -137,10 +138,12 @@ export class PooledConnection implements Lent {
     const isDirect = processId === connection.processId
     noteLogin(client, { role, isBehindPooler: !isDirect && connection.processId !== undefined })
     if (isDirect) this.#keepsSession = true
-    if (settings === undefined) return
+    if (settings === undefined && !strict) return
+    // In a transaction, even a single statement keeps its locks until the client sends COMMIT.
+    const all = { ...settings, idle_in_transaction_session_timeout: String(idleLimitMs(timeoutMs)) }
     // A `set_config` inside the statement would come too late: the server locks the tables and plans first.
-    if (isDirect) await this.#send(applySettingsStatement(settings, 'session'))
-    else this.#prelude = [applySettingsStatement(settings, 'transaction')]
+    if (isDirect) await this.#send(applySettingsStatement(all, 'session'))
+    else this.#prelude = [applySettingsStatement(all, 'transaction')]
   }
 
   /** A pooler may switch to a server session without our prepared statements. Later ones then have no names. */

@@ -1,4 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { longestTimerMs } from '../../kit/waits.ts'
 
 /** Settings of PostgreSQL by name. */
 export type ServerSettings = Readonly<Record<string, string>>
@@ -18,12 +19,12 @@ export function applySettingsStatement(settings: ServerSettings, scope: 'session
  * Also switches JIT off: the server would compile a statement that it expects to be long, such as the list of 1,000 blocked
  * keys, for hundreds of milliseconds.
  *
- * Parameters: $1 limit in ms. Reads no table. Locks: none.
+ * Parameters: $1 limit in ms, $2 the client's deadline for an answer in ms. Reads no table. Locks: none.
  */
-export function statementTimeoutStatement(statementTimeoutMs: number): Statement {
+export function statementTimeoutStatement(statementTimeoutMs: number, timeoutMs: number): Statement {
   return {
-    text: `select set_config('statement_timeout', $1, true), set_config('jit', 'off', true)`,
-    values: [String(Math.ceil(statementTimeoutMs))],
+    text: `select set_config('statement_timeout', $1, true), set_config('jit', 'off', true), ${idleLimitSql('$2')}`,
+    values: [String(Math.ceil(statementTimeoutMs)), idleLimitMs(timeoutMs)],
   }
 }
 
@@ -35,32 +36,48 @@ export function statementTimeoutStatement(statementTimeoutMs: number): Statement
  */
 export const withoutFlushSql = `(select set_config('synchronous_commit', 'off', true) is not null)`
 
-/** An expression that limits each wait for a lock until its transaction ends. A lower limit of the role or the session stays. */
-export function lockLimitSql(ms: string): string {
-  const before = `nullif(extract(epoch from current_setting('lock_timeout')::interval) * 1000, 0)`
-  return `set_config('lock_timeout', ceil(least(${ms}::float8, ${before}))::text, true)`
+/** An expression that lets the commit of its transaction wait for the disk and the standby, also if the role's default is not to wait. */
+export const withFlushSql = `case when current_setting('synchronous_commit') = 'off' then set_config('synchronous_commit', 'on', true) end`
+
+/** An expression that sets a timeout of the server until its transaction ends. A lower limit of the role or the session stays. */
+function limitSql(setting: string, ms: string): string {
+  const before = `nullif(extract(epoch from current_setting('${setting}')::interval) * 1000, 0)`
+  return `set_config('${setting}', ceil(least(${ms}::float8, ${before}))::text, true)`
 }
 
+/** An expression that limits each wait for a lock until its transaction ends. */
+export const lockLimitSql = (ms: string): string => limitSql('lock_timeout', ms)
+
 /**
- * Makes the server give up on this transaction too: after half of the client's deadline if it waits for a
- * lock, and after two deadlines if the client is gone. Neither limit can end a commit.
- *
- * Parameters: $1 the deadline in ms. Reads no table. Locks: none.
+ * An expression that makes the server end this transaction if its client stays silent for this long. The server gets no notice when a host
+ * vanishes or a process freezes, and would keep the transaction's locks for hours. The limit cannot end a commit that waits.
  */
-export function serverLimitsStatement(timeoutMs: number): Statement {
+export const idleLimitSql = (ms: string): string => limitSql('idle_in_transaction_session_timeout', ms)
+
+/** A client that is only slow sends its next statement within its own deadline for an answer. So the server gives it two deadlines. */
+export const idleLimitMs = (timeoutMs: number): number => Math.min(Math.ceil(2 * timeoutMs), longestTimerMs)
+
+/**
+ * Makes the server give up on this transaction too, if it waits too long for a lock or if its client is gone. Neither limit can end a commit.
+ *
+ * Parameters: $1 the longest wait for a lock in ms, or null for no new limit, $2 the longest silence in ms. Reads no table. Locks: none.
+ */
+export function serverLimitsStatement(timeoutMs: number, lockWaitMs?: number): Statement {
   return {
-    text: `select ${lockLimitSql('$1::float8 / 2')},
-  set_config('idle_in_transaction_session_timeout', ceil(least($1::float8 * 2, 2147483647))::text, true)`,
-    values: [timeoutMs],
+    text: `select ${idleLimitSql('$2')}, case when $1::float8 is not null then ${lockLimitSql('$1')} end`,
+    values: [lockWaitMs ?? null, idleLimitMs(timeoutMs)],
   }
 }
 
 /**
  * An expression for how long the oldest commit in this database has waited for a synchronous standby, in ms, or null. A role sees
  * that only for its own sessions, unless it has `pg_read_all_stats`.
+ *
+ * The server does not say when a commit began. It began after its statement, and after its transaction, which is the later time if a
+ * procedure commits in batches. So the result can still include the work of one statement or one batch.
  */
-export const standbyWaitSql = `(select floor(extract(epoch from clock_timestamp() - min(query_start)) * 1000) from pg_stat_get_activity(null)
-    where wait_event = 'SyncRep' and datid = (select oid from pg_database where datname = current_database()))`
+export const standbyWaitSql = `(select floor(extract(epoch from clock_timestamp() - min(greatest(query_start, xact_start))) * 1000)
+    from pg_stat_get_activity(null) where wait_event = 'SyncRep' and datid = (select oid from pg_database where datname = current_database()))`
 
 /** Reads `standbyWaitSql` on the primary. No parameters. Reads the sessions of the server. Locks: none. */
 export function standbyWaitStatement(): Statement {

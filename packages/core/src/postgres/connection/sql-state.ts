@@ -5,6 +5,7 @@ export type SqlFault = 'connection' | 'conflict' | 'locked' | 'unprepared' | 'sc
 
 const faults: Readonly<Record<string, SqlFault>> = {
   '25006': 'connection', // read-only: the session is on a demoted primary, and only a new one helps
+  '25P03': 'connection', // the server has ended a transaction whose client was silent for too long
   '57P01': 'connection',
   '57P02': 'connection',
   '57P03': 'connection',

@@ -1,4 +1,5 @@
 import type { SqlConnection, Statement } from '../../contract/sql-client.ts'
+import { answerMs } from './connection.ts'
 import { statementTimeoutStatement } from './session.sql.ts'
 
 /** READ COMMITTED whatever the default is: an older snapshot would miss later commits. */
@@ -11,7 +12,10 @@ const beginReadOnly: Statement = { text: 'begin isolation level repeatable read,
 export interface TransactionOptions {
   /** Whether all statements read one snapshot and write nothing. Default: each sees earlier commits, and may write. */
   readonly readOnly?: boolean
-  /** The server ends a statement that takes longer, in ms. Default: the limit of the role. */
+  /**
+   * The server ends a statement that takes longer, in ms, and ends the transaction if its client vanishes. Without this option, `work` must
+   * limit the client's silence itself (`idleLimitSql`) before it takes a lock that other processes need.
+   */
   readonly statementTimeoutMs?: number
 }
 
@@ -23,7 +27,8 @@ export async function inTransaction<T>(
 ): Promise<T> {
   await connection.run(readOnly ? beginReadOnly : beginStatement)
   try {
-    if (statementTimeoutMs !== undefined) await connection.run(statementTimeoutStatement(statementTimeoutMs))
+    if (statementTimeoutMs !== undefined)
+      await connection.run(statementTimeoutStatement(statementTimeoutMs, statementTimeoutMs + answerMs))
     const result = await work()
     await connection.run(commitStatement)
     return result

@@ -29,10 +29,12 @@ export async function registerRelay(
 ): Promise<string> {
   const id = `${hostname()}:${String(process.pid)}:${randomUUID().slice(0, 8)}`
   const progress = { mayHaveCommitted: false }
+  // A relay that is silent for a lease counts as dead, and the other relays wait no longer than `statementTimeoutMs` for its lock.
+  const idleMs = Math.min(leaseMs, statementTimeoutMs)
   const began = performance.now()
   try {
     await session.transaction(async (tx) => {
-      await tx.run(registrationLock(names, statementTimeoutMs), { moreMs: statementTimeoutMs })
+      await tx.run(registrationLock(names, statementTimeoutMs, idleMs), { moreMs: statementTimeoutMs })
       const overlap = readOverlap((await tx.run(overlapStatement(names, group, topics))).rows)
       if (overlap !== undefined) {
         throw new OutboxError(

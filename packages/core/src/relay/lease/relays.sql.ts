@@ -1,6 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { type KnownAnswer, unlessKnownSql } from '../../postgres/connection/known-answers.sql.ts'
-import { lockLimitSql, withoutFlushSql } from '../../postgres/connection/session.sql.ts'
+import { idleLimitSql, lockLimitSql, withoutFlushSql } from '../../postgres/connection/session.sql.ts'
 import { type Names, statementName } from '../../postgres/schema/names.ts'
 
 export interface RelayIdentity {
@@ -14,14 +14,16 @@ export interface RelayIdentity {
 /**
  * Locks the registration of relays until the transaction ends, so that two groups cannot both find a topic free.
  *
- * Parameters: $1 name of the advisory lock, $2 how long to wait for it in ms. Locks: that one.
+ * Parameters: $1 name of the advisory lock, $2 how long to wait for it in ms, $3 after how many ms of silence the server ends the
+ * transaction. Locks: that one.
  *
  * The commit waits for no standby. If a failover loses it, the next heartbeat finds no row, and the relay registers again.
  */
-export function registrationLock(names: Names, waitMs: number): Statement {
+export function registrationLock(names: Names, waitMs: number, idleMs: number): Statement {
   return {
-    text: `select pg_advisory_xact_lock(hashtextextended($1, 8)) where (select ${lockLimitSql('$2')} is not null) and ${withoutFlushSql}`,
-    values: [`inorder:${names.schema}`, waitMs],
+    text: `select pg_advisory_xact_lock(hashtextextended($1, 8)), ${idleLimitSql('$3')}
+where (select ${lockLimitSql('$2')} is not null) and ${withoutFlushSql}`,
+    values: [`inorder:${names.schema}`, waitMs, idleMs],
   }
 }
 

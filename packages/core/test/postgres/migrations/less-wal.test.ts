@@ -169,6 +169,15 @@ it('an outbox leaves out the step while a writer has a long transaction, and get
   expect(await migrate()).toEqual({ applied: [step] })
 })
 
+it('a program leaves out the step, and does not wait without end behind other programs that try it', async () => {
+  const { migrate, holdOpen } = await withoutStep(kinds[0])
+  // A long line of programs that each wait for a vacuum holds this lock in the same way.
+  const others = await holdOpen(`select pg_advisory_xact_lock(hashtextextended('inorder:outbox', 7))`)
+  expect(await migrate()).toEqual({ applied: [] })
+  await others.query('commit')
+  expect(await migrate()).toEqual({ applied: [step] })
+})
+
 it('an inbox gets the step while a handler has its transaction open', async () => {
   const { migrate, holdOpen } = await withoutStep(kinds[1])
   await holdOpen('lock table inbox_billing.events in row exclusive mode')
