@@ -51,6 +51,22 @@ export const slowness: readonly Mutant[] = [
     test: 'a relay leaves only one commit on the server, however many outcomes it has to store',
   },
   {
+    name: 'duplicate-waits-for-no-standby',
+    promise: 'P9',
+    breaks: 'A message is acknowledged although only the primary has it, so a failover loses it.',
+    text: 'if (stored.added === 0) await',
+    becomes: 'if (stored.added < 0) await',
+    test: 'is acknowledged only when the standby is back, with synchronous_commit = %s',
+  },
+  {
+    name: 'restart-waits-for-no-standby',
+    promise: 'P1',
+    breaks: 'After a restart, a relay publishes an event that a failover then loses together with its order.',
+    text: 'await sessions.read.run(awaitStandbyStatement)',
+    becomes: '',
+    test: 'a running relay publishes it only when the standby is back, and leaves one commit on the server meanwhile',
+  },
+  {
     name: 'waiting-commit-is-ended',
     promise: 'P9',
     breaks: 'The effect of a handler becomes visible although a failover can lose it.',

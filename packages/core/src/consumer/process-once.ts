@@ -1,4 +1,6 @@
 import { withConnection } from '../postgres/connection/connection.ts'
+import { serverLimitsStatement } from '../postgres/connection/session.sql.ts'
+import { awaitStandbyStatement } from '../postgres/connection/standby.sql.ts'
 import { inTransaction } from '../postgres/connection/transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { resultOf } from '../postgres/connection/handle.ts'
@@ -138,7 +140,11 @@ export function createInbox<Tx, Db, Given extends Tx = Tx>(options: InboxOptions
         explainCopy(cause, claim)
         return explainSchema(cause, `Event ${claim.eventId} could not be recorded in the inbox`, schema)
       })
-      if (affected === 0) return { duplicate: true }
+      if (affected === 0) {
+        // The caller acknowledges the message after its commit, so that commit must wait until the standby has the first effect.
+        await session.run(awaitStandbyStatement)
+        return { duplicate: true }
+      }
       try {
         return { duplicate: false, result: await resultOf(effect()) }
       } catch (error) {
@@ -156,7 +162,10 @@ export function createInbox<Tx, Db, Given extends Tx = Tx>(options: InboxOptions
         await withConnection(client, { timeoutMs: purgeTimeoutMs, signal }, async (connection) => {
           for (let deleted = purgeBatch; deleted >= purgeBatch; purged += deleted) {
             // In a transaction, so that the server does not commit a batch that the signal has interrupted.
-            const { rows } = await inTransaction(connection, {}, () => connection.run(statement))
+            const { rows } = await inTransaction(connection, {}, async () => {
+              await connection.run(serverLimitsStatement(purgeTimeoutMs))
+              return connection.run(statement)
+            })
             deleted = readPurgedInbox(rows) ?? 0
           }
         })

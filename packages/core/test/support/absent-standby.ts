@@ -1,10 +1,15 @@
 import { type PostgresServer, startPostgres } from '@inorder/harness'
 import pg from 'pg'
-import { expect } from 'vitest'
+import { expect, onTestFinished } from 'vitest'
+import { type ConsumerFixture, consumerFixture, consumerSql } from './consumer-fixture.ts'
+import { type FixtureOptions, type OutboxFixture, outboxFixture } from './outbox-fixture.ts'
 
 /** A private server that can be told to wait for a synchronous standby which does not exist. */
 export interface AbsentStandby extends AsyncDisposable {
   readonly server: PostgresServer
+  /** These two fixtures have their own database on the server, and end with their test. */
+  anOutbox(options?: FixtureOptions): Promise<OutboxFixture>
+  anInbox(): Promise<ConsumerFixture>
   /** Resolves when every synchronous commit waits. */
   leave(): Promise<void>
   /** Lets the waiting commits end. */
@@ -15,8 +20,14 @@ export interface AbsentStandby extends AsyncDisposable {
   lockWaiters(): Promise<number>
 }
 
-export async function absentStandby(): Promise<AbsentStandby> {
-  const server = await startPostgres()
+/** The fixture ends after the standby is back, because its pool waits for its commits. */
+export function ended<Fixture extends AsyncDisposable>(fixture: Fixture): Fixture {
+  onTestFinished(() => Promise.resolve(fixture[Symbol.asyncDispose]()))
+  return fixture
+}
+
+export async function absentStandby(settings: Record<string, string> = {}): Promise<AbsentStandby> {
+  const server = await startPostgres({ settings })
   const pool = new pg.Pool({ connectionString: server.url() }).on('error', () => undefined)
   const count = async (where: string): Promise<number> =>
     (await pool.query(`select from pg_stat_activity where ${where}`)).rows.length
@@ -28,6 +39,13 @@ export async function absentStandby(): Promise<AbsentStandby> {
 
   return {
     server,
+    anOutbox: async (options) =>
+      ended(await outboxFixture(undefined, { url: await server.createDatabase(), ...options })),
+    async anInbox() {
+      const fixture = ended(await consumerFixture(await server.createDatabase()))
+      await fixture.pool.query(consumerSql)
+      return fixture
+    },
     async leave() {
       await waitFor('absent')
       // The setting takes effect a moment after the reload, which only a commit can show.

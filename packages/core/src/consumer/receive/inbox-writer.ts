@@ -5,6 +5,7 @@ import { rawSize } from '../../kit/adapter/raw-message.ts'
 import { Portion } from '../../postgres/connection/portion.ts'
 import type { Session } from '../../postgres/connection/session.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
+import { awaitStandbyStatement } from '../../postgres/connection/standby.sql.ts'
 import { maxPurge } from '../../postgres/retention/purge.sql.ts'
 import type { RecordAccess } from '../../postgres/schema/inbox-record.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
@@ -238,7 +239,7 @@ export class InboxWriter {
 
   /** A conflict means that another replica has just committed one of these events. The next try sees it as a duplicate. */
   async #insert(entries: readonly Entry[], progress: WriteProgress = { spans: [], messages: 0 }): Promise<number> {
-    const { record, onStored } = this.#options
+    const { session, record, onStored } = this.#options
     const rows = entries.map(rowOf)
     const isWhole = rows.length === progress.messages
     const spans = isWhole ? progress.spans : startsOf(progress.spans)
@@ -248,6 +249,8 @@ export class InboxWriter {
           this.#portion.watch(this.#store(rows, access, this.#groupSpansOf(spans, access, progress.server))),
         )
         if (stored.check !== undefined) requireNoGap(this.#gapsOf(spans, stored.check))
+        // The broker forgets a duplicate too, so the standby must have its first copy. The commit of a new row has already waited for that.
+        if (stored.added === 0) await session.run(awaitStandbyStatement)
         progress.server ??= stored.check?.server
         progress.hasMoved = stored.added === progress.messages
         this.#backlog.events += stored.added

@@ -3,7 +3,7 @@ import { wireNames } from '../../contract/event.ts'
 import { asBuffer } from '../../kit/adapter/raw-message.ts'
 import type { SignalEvent } from '../../contract/signals.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { onPrimarySql } from '../../postgres/connection/session.sql.ts'
+import { onPrimarySql, withFlushSql } from '../../postgres/connection/session.sql.ts'
 import { forgottenError, isErasedSql, isEventSql } from '../../postgres/schema/rows.sql.ts'
 import type { CameBy } from '../../postgres/schema/inbox-record.sql.ts'
 import { type Names, quoteLiteral, statementName } from '../../postgres/schema/names.ts'
@@ -137,7 +137,7 @@ select jsonb_build_object(${check}'added', count(*), 'renamed', (select coalesce
     'forgotten', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'eventId', event_id, 'topic', topic, 'key', key, 'attempts', attempts,
       'readyAtMs', floor(extract(epoch from now()) * 1000))) filter (where attempts > 0), '[]')),
   set_config('idle_in_transaction_session_timeout', '${String(idleMs)}', true),
-  case when current_setting('synchronous_commit') = 'off' then set_config('synchronous_commit', 'on', true) end
+  ${withFlushSql}
 from stored`
   const named = (text: string) => ({ name: statementName('store', text), text })
   const ofOne = named(textWith("array[decode($5::text, 'hex')]"))

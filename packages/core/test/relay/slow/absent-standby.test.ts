@@ -4,11 +4,11 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } 
 import { diagnose } from '../../../src/entries/doctor.ts'
 import { overview } from '../../../src/entries/watch.ts'
 import { fromPg, type Relay } from '../../../src/index.ts'
-import { type AbsentStandby, absentStandby, commitLocally } from '../../support/absent-standby.ts'
+import { type AbsentStandby, absentStandby, commitLocally, ended } from '../../support/absent-standby.ts'
 import { aroundStatements, purposeOf } from '../../support/around-statements.ts'
-import { consumerFixture, consumerSql, message } from '../../support/consumer-fixture.ts'
+import { message } from '../../support/consumer-fixture.ts'
 import { manyFixture } from '../../support/many-fixture.ts'
-import { insertEvents, type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
+import { insertEvents } from '../../support/outbox-fixture.ts'
 
 let standby: AbsentStandby
 beforeAll(async () => {
@@ -20,22 +20,6 @@ afterAll(() => standby[Symbol.asyncDispose]())
 const insertSql = (payload: string): string =>
   `insert into outbox.events (topic, key, payload) values ('orders', '${payload}', '${payload}')`
 
-/** The fixture ends after the standby is back, because its pool waits for its commits. */
-function ended<Fixture extends AsyncDisposable>(fixture: Fixture): Fixture {
-  onTestFinished(() => Promise.resolve(fixture[Symbol.asyncDispose]()))
-  return fixture
-}
-
-async function anOutbox(options: Parameters<typeof outboxFixture>[1] = {}): Promise<OutboxFixture> {
-  return ended(await outboxFixture(undefined, { url: await standby.server.createDatabase(), ...options }))
-}
-
-async function anInbox(): ReturnType<typeof consumerFixture> {
-  const fixture = ended(await consumerFixture(await standby.server.createDatabase()))
-  await fixture.pool.query(consumerSql)
-  return fixture
-}
-
 const slotsOf = (...relays: Relay[]): number[] => relays.map((relay) => relay.health().slots)
 const causeOf = ({ database }: ReturnType<Relay['health']>): string => String(database.cause)
 
@@ -45,7 +29,7 @@ describe('while the synchronous standby is away', () => {
     async (way) => {
       const url = new URL(await standby.server.createDatabase())
       if (way !== 'directly') url.port = String(ended(await startPgBouncer({ port: standby.server.port })).port)
-      const fixture = await anOutbox({ url: url.href })
+      const fixture = await standby.anOutbox({ url: url.href })
       await standby.leave()
       const [first, second] = [await fixture.polling(), await fixture.polling()]
       await expect.poll(() => slotsOf(first, second)).toEqual([128, 128])
@@ -82,7 +66,7 @@ describe('while the synchronous standby is away', () => {
   })
 
   it('a relay leaves only one commit on the server, however many outcomes it has to store', async () => {
-    const fixture = await anOutbox()
+    const fixture = await standby.anOutbox()
     await insertEvents(fixture.pool, 1900, { key: 'n::text' })
     await standby.leave()
     const relay = fixture.relay({ statementTimeoutMs: 1000 })
@@ -100,7 +84,7 @@ describe('while the synchronous standby is away', () => {
   ] as const)(
     'a replica leaves only one store on the server after %s, and acknowledges nothing',
     async ([, options, ofPool]) => {
-      const fixture = await anInbox()
+      const fixture = await standby.anInbox()
       const pool = new pg.Pool({ connectionString: fixture.url, ...ofPool }).on('error', () => undefined)
       const replica = await fixture.started({ client: fromPg(pool), ...options })
       onTestFinished(() => replica.stop().then(() => pool.end()))
@@ -119,7 +103,7 @@ describe('while the synchronous standby is away', () => {
   )
 
   it('the commit of a handler is not ended when its time is up, and takes effect once', async () => {
-    const fixture = await anInbox()
+    const fixture = await standby.anInbox()
     let asked = 0
     const client = aroundStatements(fromPg(fixture.pool), (statement, run) =>
       run().finally(() => (asked += Number(statement.text.includes('pg_terminate_backend')))),
@@ -135,7 +119,7 @@ describe('while the synchronous standby is away', () => {
   })
 
   it("a waiting NOTIFY of the application does not cost a relay's lease", async () => {
-    const fixture = await anOutbox()
+    const fixture = await standby.anOutbox()
     const first = await fixture.polling()
     await standby.leave()
     const notifying = fixture.pool.query(`${insertSql('a')}; notify shop`)
@@ -150,7 +134,7 @@ describe('while the synchronous standby is away', () => {
   })
 
   it('status and the doctor name the standby, and do not offer to end a commit', async () => {
-    const fixture = await anOutbox()
+    const fixture = await standby.anOutbox()
     await fixture.polling()
     await standby.leave()
     const writing = fixture.pool.query(insertSql('a'))
@@ -166,7 +150,7 @@ describe('while the synchronous standby is away', () => {
   })
 
   it('status does not offer to end a migration whose commit waits', async () => {
-    const fixture = await anOutbox()
+    const fixture = await standby.anOutbox()
     await insertEvents(fixture.pool, 1, { ready_at: `now() - interval '1 minute'` })
     await standby.leave()
     const migrating = fixture.pool.query('create index on outbox.events (key)')
@@ -179,9 +163,24 @@ describe('while the synchronous standby is away', () => {
   })
 })
 
+it('status does not count the work of a long statement as a wait for the standby', async () => {
+  const fixture = await standby.anOutbox()
+  await fixture.polling()
+  await standby.leave()
+  const writing = fixture.pool.query('create table report as select 1 n from pg_sleep(3)')
+  await expect.poll(() => standby.waiting()).toBe(1)
+  // The standby confirms the commit just after status has seen it wait.
+  const client = aroundStatements(fromPg(fixture.pool), async (statement, run) => {
+    const answer = await run()
+    if (statement.text.includes('standbyWaitMs')) await standby.comeBack().then(() => writing)
+    return answer
+  })
+  expect((await overview({ client })).verdict.problems).toEqual([])
+})
+
 it('a relay leaves only one session for each use behind a lock that does not end', async () => {
   let heartbeats = 0
-  const fixture = await anOutbox({
+  const fixture = await standby.anOutbox({
     alter: (client) =>
       aroundStatements(client, (statement, run) => {
         heartbeats += Number(purposeOf(statement) === 'heartbeat')

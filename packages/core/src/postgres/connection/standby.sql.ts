@@ -1,0 +1,28 @@
+import type { Statement } from '../../contract/sql-client.ts'
+import { quoteLiteral } from '../schema/names.ts'
+import { withFlushSql } from './session.sql.ts'
+
+/**
+ * Makes the commit of its transaction wait until the synchronous standby has every row that is visible now. Without such a standby, it
+ * does nothing. No parameters. Reads no table. Locks: none.
+ *
+ * A visible row does not prove that the standby has it. A commit that waits for the standby becomes visible when the server restarts, and
+ * a transaction that only reads that row waits for nobody. A commit waits only if its transaction has written to the WAL.
+ *
+ * - The message is rolled back at once. It stays in the WAL, but logical replication does not pass it on.
+ * - A lock on a row would write to the WAL too. But it needs a row and a grant, and other sessions would skip that row or wait for it.
+ * - The body has no dollar quotes, because some libraries read `$` as a parameter.
+ */
+export const awaitStandbyStatement: Statement = {
+  text: `do ${quoteLiteral(`begin
+  if current_setting('synchronous_standby_names') = '' then return; end if;
+  perform ${withFlushSql};
+  begin
+    perform pg_logical_emit_message(true, 'inorder', '');
+    raise 'This rolls the message back';
+  exception when raise_exception then null;
+  end;
+end`)}`,
+  values: [],
+  guardsItself: true,
+}
