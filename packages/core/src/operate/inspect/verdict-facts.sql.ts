@@ -42,6 +42,11 @@ export function milestonesStatement(names: Names, source: RowSource = {}): State
   return { text, values: [] }
 }
 
+/**
+ * Lets the next statement of this transaction read the sessions of the server anew. No parameters. Reads no table. Locks: none.
+ */
+export const forgetSessionsStatement: Statement = { text: 'select pg_stat_clear_snapshot()', values: [] }
+
 /** Reads the name of the database. No parameters. Reads no table. Locks: none. */
 export const databaseNameStatement: Statement = { text: 'select current_database()::text', values: [] }
 
@@ -87,13 +92,18 @@ export interface TableLock {
   readonly granted: boolean
 }
 
-/** Finds one such lock. Parameters: $1 the schema. Reads `pg_locks` and the catalog. Locks: none. */
+/**
+ * Finds one such lock. The advice offers to end its holder, so it leaves out a holder whose commit waits for a standby.
+ *
+ * Parameters: $1 the schema. Reads `pg_locks`, the sessions of the server and the catalog. Locks: none.
+ */
 export function tableLockStatement({ schema }: Names): Statement {
   return {
     text: `select jsonb_build_object('table', nspname || '.' || relname, 'mode', l.mode, 'pid', l.pid, 'granted', l.granted) from pg_locks l
 join pg_class c on c.oid = l.relation join pg_namespace n on n.oid = c.relnamespace
 where l.locktype = 'relation' and l.database = (select oid from pg_database where datname = current_database()) and nspname = $1
   and relname in ('events', 'failures', 'group_topics', 'holds', 'relays', 'settings', 'slots')
+  and not exists (select from pg_stat_get_activity(null) a where a.pid = l.pid and a.wait_event = 'SyncRep')
   and l.mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock') order by l.granted desc, relname limit 1`,
     values: [schema],
   }
