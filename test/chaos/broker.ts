@@ -1,3 +1,4 @@
+import type { TcpProxy } from '@inorder/harness'
 import type { Broker, BrokerAddress } from '@inorder/harness-brokers'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import type { PublishReply, PublishRequest } from '../../packages/cli/src/demo/remote-publisher.ts'
@@ -6,10 +7,15 @@ import { topics } from './event-mix.ts'
 import { relayHeader } from './faulty-publisher.ts'
 import { fingerprintOf } from './payload.ts'
 
+export type CampaignAddress = BrokerAddress | { readonly kind: 'webhook'; readonly url: string }
+
 /** The broker of a campaign, as its relays reach it and as it is read at the end. */
 export interface CampaignBroker extends AsyncDisposable {
   /** Where relays connect; undefined when they send `publish` messages instead. */
-  readonly address: BrokerAddress | undefined
+  readonly address: CampaignAddress | undefined
+  readonly real?: Broker
+  /** The proxy at that address, and the port of the server behind it. */
+  readonly network?: { readonly proxy: TcpProxy; readonly port: number } | undefined
   /** Publishes the batch of a relay. Brings the batches of all relays into one order. */
   publish(request: PublishRequest): Promise<PublishReply>
   /** All its events, each key in order of arrival. */
@@ -43,6 +49,8 @@ export function inProcessBroker(acknowledgeAfterMs: number): CampaignBroker {
 export function overNetwork(broker: Broker): CampaignBroker {
   return {
     address: broker.address,
+    real: broker,
+    network: broker.proxy && { proxy: broker.proxy, port: broker.server.port },
     publish: () => Promise.reject(new Error('Relays publish to this broker themselves.')),
     read: () => readArrivals(broker),
     [Symbol.asyncDispose]: () => broker[Symbol.asyncDispose](),

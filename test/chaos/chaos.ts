@@ -4,6 +4,7 @@ import { runCitusCommand } from './citus/command.ts'
 import { runDeploymentsCommand } from './deployments/command.ts'
 import { runEffectsCommand } from './effects/command.ts'
 import { neededServers } from './fixture-options.ts'
+import { runFlappingCommand } from './flapping/command.ts'
 import { judge } from './judge.ts'
 import { keepEvidence } from './keep-evidence.ts'
 import { presets } from './presets.ts'
@@ -19,6 +20,7 @@ forgetShellServers()
 if (process.argv[2] === 'effects') await runEffectsCommand(process.argv.slice(3))
 if (process.argv[2] === 'deployments') await runDeploymentsCommand(process.argv.slice(3))
 if (process.argv[2] === 'citus') await runCitusCommand(process.argv.slice(3))
+if (process.argv[2] === 'flapping') await runFlappingCommand(process.argv.slice(3))
 if (process.argv[2] === 'slow') await runSlowCommand(process.argv.slice(3))
 
 const list = presets.map(({ name, about }) => `  ${name.padEnd(18)} ${about}`).join('\n')

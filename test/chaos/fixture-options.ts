@@ -27,8 +27,8 @@ export interface FixtureOptions {
   readonly pauseMs: number
   readonly openMs: number
   readonly serializeWrites: boolean
-  /** `memory` is in this process. Relays reach a real one through a proxy that can fail. */
-  readonly broker: 'memory' | BrokerName
+  /** `memory` is in this process. Relays reach a real one, or the endpoint of a `webhook`, through a proxy that can fail. */
+  readonly broker: 'memory' | 'webhook' | BrokerName
   /** How relays and writers reach the database; behind a pooler there is a proxy too. */
   readonly route: 'direct' | 'proxy' | 'pooler'
   /** Whether writers bypass the route and do not wait for a standby, so that a slow database does not lower the load. */
@@ -89,6 +89,6 @@ export const defaultFixture: FixtureOptions = {
 
 /** Servers that a fixture needs in addition to PostgreSQL. */
 export function neededServers({ broker = 'memory', route }: Partial<FixtureOptions>): readonly ServerName[] {
-  const needs = broker === 'memory' ? [] : brokerPlans[broker].needs
+  const needs = broker === 'memory' || broker === 'webhook' ? [] : brokerPlans[broker].needs
   return route === 'pooler' ? ['pgbouncer', ...needs] : needs
 }

@@ -22,6 +22,7 @@ import { createFaultLog, type FaultLog, wallTime } from './faults.ts'
 import type { FixtureOptions } from './fixture-options.ts'
 import { releases } from './released-core.ts'
 import { createRelays, type Relays } from './relays.ts'
+import { startWebhookEndpoint } from './webhook-endpoint.ts'
 import { createWriters, type Writers } from './writers.ts'
 
 /** Servers, proxies and processes of one campaign, which its faults break. */
@@ -101,9 +102,7 @@ async function build(
   await migrate(databaseUrl, options)
   await createBusinessTables(db)
 
-  const realBroker =
-    options.broker === 'memory' ? undefined : await startBroker(options.broker, { destinations: topics, proxied: true })
-  const broker = open.use(realBroker ? overNetwork(realBroker) : inProcessBroker(acknowledgeAfterMs))
+  const broker = open.use(await startCampaignBroker(options.broker))
 
   const releasedCores: ReleasedCore[] = []
   if (options.released) for (const commit of releases) releasedCores.push(open.use(await extractReleasedCore(commit)))
@@ -127,7 +126,7 @@ async function build(
     databaseUrl,
     databaseProxy,
     pooler,
-    realBroker,
+    realBroker: broker.real,
     failovers,
     unexpected: [],
     get postgres() {
@@ -145,6 +144,12 @@ async function build(
     },
     [Symbol.asyncDispose]: () => open.run(),
   }
+}
+
+async function startCampaignBroker(name: FixtureOptions['broker']): Promise<CampaignBroker> {
+  if (name === 'memory') return inProcessBroker(acknowledgeAfterMs)
+  if (name === 'webhook') return startWebhookEndpoint()
+  return overNetwork(await startBroker(name, { destinations: topics, proxied: true }))
 }
 
 /** Migrates twice at the same time, like processes that start together. */

@@ -1,6 +1,6 @@
 import type { RelayOptions } from '@inorder/core'
-import type { BrokerAddress } from '@inorder/harness-brokers'
 import type { PublishReply, PublishRequest } from '../../packages/cli/src/demo/remote-publisher.ts'
+import type { CampaignAddress } from './broker.ts'
 import type { Answer } from './faulty-publisher.ts'
 import type { Lies } from './lying-publisher.ts'
 import type { SlowTurnsOrder } from './slow-turns.ts'
@@ -10,7 +10,7 @@ export interface RelayOrders {
   readonly name: string
   readonly databaseUrl: string
   /** Absent: the broker is in the parent process. */
-  readonly broker: BrokerAddress | undefined
+  readonly broker: CampaignAddress | undefined
   readonly seed: number
   /** Shares of attempts that its publisher refuses. */
   readonly rejected: number

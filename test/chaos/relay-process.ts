@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { createOutbox, fromPg, OutboxError, type RelaySignal } from '@inorder/core'
+import { createOutbox, fromPg, OutboxError, type Publisher, type RelaySignal } from '@inorder/core'
 import { liveWithParent, readOrders, tellParent } from '@inorder/harness'
 import { publisherFor } from '@inorder/harness-brokers'
 import pg from 'pg'
@@ -33,7 +33,7 @@ function isLost(answer: Answer): Promise<boolean> {
 const remote = remotePublisher('memory', tell)
 // A publisher must notice a silent broker within a fault of a few seconds.
 const settings = { name: orders.name, kafka: { requestTimeoutMs: 1000 }, rabbitmq: { heartbeatSeconds: 2 } }
-const honest = orders.broker === undefined ? remote : await publisherFor(orders.broker, settings)
+const honest = await connectTo(orders.broker)
 const broker = orders.lies === undefined ? honest : lyingPublisher(honest, orders.seed, orders.lies)
 const die = (): boolean => process.kill(process.pid, 'SIGKILL')
 
@@ -49,6 +49,14 @@ let leaseHeld = false
 let stopping = false
 /** Resources that the channel to the parent needs. No other may be left when the relay has stopped. */
 const ownResources = countResources()
+
+async function connectTo(address: RelayOrders['broker']): Promise<Publisher> {
+  if (address === undefined) return remote
+  if (address.kind !== 'webhook') return publisherFor(address, settings)
+  const { httpPublisher } = await import('@inorder/relay-http')
+  const secrets = `whsec_${Buffer.alloc(24).toString('base64')}`
+  return httpPublisher({ endpoint: { url: address.url, secrets }, allowAddresses: ['127.0.0.1'] })
+}
 
 function report(signal: RelaySignal): void {
   if (signal.kind === 'fault') tell({ kind: 'fault', what: `${signal.what}: ${String(signal.cause)}` })

@@ -24,7 +24,7 @@ import {
 } from './tables.ts'
 
 export interface EffectsPlan extends Durations {
-  readonly broker: Exclude<FixtureOptions['broker'], 'memory'>
+  readonly broker: Exclude<FixtureOptions['broker'], 'memory' | 'webhook'>
   /** Relays and consumers meet all their faults again until the writers have committed this many events. */
   readonly events: number
   readonly bulkPauseMs: number

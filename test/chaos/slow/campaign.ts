@@ -1,14 +1,14 @@
 import { deal, until } from '@inorder/harness'
+import { inProcessBroker } from '../broker.ts'
 import type { Evidence } from '../evidence.ts'
 import { wallTime } from '../faults.ts'
 import type { FixtureOptions } from '../fixture-options.ts'
-import type { Fixture } from '../fixture.ts'
-import type { Preset } from '../preset.ts'
+import { acknowledgeAfterMs, type Fixture } from '../fixture.ts'
 import type { Program } from '../program.ts'
 import { unevenSlots, untilPublished } from '../rest.ts'
-import { runPreset } from '../run-preset.ts'
 import { watchCrashes } from '../slot-crashes.ts'
 import { lasting } from '../tempo.ts'
+import { runComparison, standstillMs } from './comparison.ts'
 import type { ProgressEvidence } from './judge.ts'
 import { startPlainLoop } from './plain-loop.ts'
 import { installBrake, type Slowness } from './slownesses.ts'
@@ -28,38 +28,27 @@ export interface SlowRun {
 
 type Observed = Omit<ProgressEvidence, 'bookings' | 'byRelays'>
 
-/** This is about 14 events a second. With commits of 6 s, the plain loop can deliver 100 events in 6 s, which is 17 a second. */
-const load = { writers: 1, hands: 2, pauseMs: 700, bulkPauseMs: 0, steadyWriters: true } as const
-/** The plain loop knows no scheduled events and no failures, so the relays get none either. */
-const likePlainLoop = { delayed: 0, rejected: 0, unavailable: 0 } as const
-const defaultRelays = { defaultRelays: true, leaseMs: 10_000, publishTimeoutMs: 5000 } as const
 /** A varying delay gets a new value after this time. */
 const stepMs = 5000
-const standstillMs = 60_000
 
 /** Runs one case with its own servers, and cleans up. */
-export async function runSlowCase(plan: SlowCase, { say, signal }: Program): Promise<SlowRun> {
+export async function runSlowCase(plan: SlowCase, program: Program): Promise<SlowRun> {
   const { slowness, relays, ms, seed } = plan
   const route: FixtureOptions['route'] = slowness.of === 'answers' ? 'proxy' : 'direct'
-  let observed: Observed | undefined
-  const preset: Preset = {
-    name: `slow-${slowness.name}-${relays}`,
-    about: slowness.about,
-    fixture: { ...load, ...likePlainLoop, ...defaultRelays, relays, route },
-    async injectFaults(fixture) {
-      observed = await observe(fixture, plan, signal)
-    },
-  }
-  const run = { ms, events: undefined, inFlight: [], fixture: {}, standstillMs, seed, say, signal }
-  const evidence = await runPreset(preset, run)
-  if (observed === undefined) throw new Error(`${preset.name} ended before its slowness did.`)
+  const name = `slow-${slowness.name}-${relays}`
+  const { evidence, observed } = await runComparison(
+    { name, about: slowness.about, fixture: { relays, route }, ms, seed },
+    (fixture) => observe(fixture, plan, program.signal),
+    program,
+  )
   return { evidence, progress: { ...observed, bookings: [...evidence.bookings.values()], byRelays: evidence.arrivals } }
 }
 
 async function observe(fixture: Fixture, { slowness, ms }: SlowCase, signal: AbortSignal): Promise<Observed> {
   const { db, relays, random, faults, say } = fixture
   const countCrashes = await watchCrashes(db, 'outbox')
-  await using plainLoop = await startPlainLoop(fixture)
+  await using plainBroker = inProcessBroker(acknowledgeAfterMs)
+  await using plainLoop = await startPlainLoop(fixture, plainBroker)
   await using brake = await installBrake(slowness, fixture, plainLoop)
   await untilBalanced(fixture, signal)
 
@@ -81,7 +70,7 @@ async function observe(fixture: Fixture, { slowness, ms }: SlowCase, signal: Abo
   await fixture.writers.stop()
   await untilPublished(db, standstillMs, signal)
   const blockedMs = [...(await relays.look()).values()].map((look) => look.blockedMs)
-  const [byPlainLoop, crashes] = [await plainLoop.read(), await countCrashes()]
+  const [byPlainLoop, crashes] = [await plainBroker.read(), await countCrashes()]
   return { slowness, from, until: endedAt, byPlainLoop, updates: plainLoop.updates, blockedMs, crashes }
 }
 

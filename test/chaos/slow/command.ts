@@ -1,10 +1,9 @@
 import { Argument, Command } from 'commander'
 import { randomSeed, whole } from '../chaos-options.ts'
-import { countEach, judge, type Verdict } from '../judge.ts'
-import { keepEvidence } from '../keep-evidence.ts'
-import { type Program, runProgram } from '../program.ts'
-import { printRows, zero } from '../report.ts'
+import { judge, type Verdict } from '../judge.ts'
+import type { Program } from '../program.ts'
 import { runSlowCase, type SlowCase } from './campaign.ts'
+import { keepIfBroken, playCases, printTable } from './comparison.ts'
 import { judgeProgress, type Progress } from './judge.ts'
 import { slownesses } from './slownesses.ts'
 
@@ -12,8 +11,6 @@ const sizes = {
   full: { names: slownesses.map(({ name }) => name), relays: [1, 3], ms: 60_000 },
   short: { names: ['answers', 'commits'], relays: [3], ms: 30_000 },
 }
-/** A case mostly waits, so this many cases can share two cores. */
-const sideBySide = 4
 
 interface Options {
   readonly short: boolean
@@ -57,47 +54,7 @@ export function runSlowCommand(args: readonly string[]): Promise<never> {
       (relays === undefined ? size.relays : [relays]).map((count) => ({ slowness, relays: count, ms: size.ms, seed })),
     )
 
-  return runProgram(async (program) => {
-    const began = performance.now()
-    const cases = await playAll(plans, program)
-    const total = (name: 'events' | 'lost' | 'outOfOrder'): number => cases.reduce((sum, each) => sum + each[name], 0)
-    const broken = cases.flatMap((each) => each.broken.map((text) => `${each.campaign}: ${text}`))
-    const verdict = {
-      campaign: 'slow',
-      seed,
-      seconds: Math.round((performance.now() - began) / 1000),
-      ok: broken.length === 0,
-      events: total('events'),
-      lost: total('lost'),
-      outOfOrder: total('outOfOrder'),
-      faults: countEach(cases.flatMap(({ faults }) => Object.keys(faults))),
-      cases,
-      broken,
-    }
-    printShares(cases)
-    printRows(
-      [
-        ['campaign', `slow, seed ${seed}, ${verdict.seconds} s`],
-        ['written', `${verdict.events} events`],
-        ['lost', zero(verdict.lost)],
-        ['out of order', zero(verdict.outOfOrder)],
-      ],
-      broken,
-    )
-    if (json) console.log(JSON.stringify(verdict))
-    return verdict.ok
-  })
-}
-
-async function playAll(plans: readonly SlowCase[], program: Program): Promise<CaseVerdict[]> {
-  const cases: CaseVerdict[] = []
-  for (let first = 0; first < plans.length; first += sideBySide) {
-    const playing = plans.slice(first, first + sideBySide).map((plan) => play(plan, program))
-    // If one case throws, the other cases must still remove their servers before the process ends.
-    await Promise.allSettled(playing)
-    cases.push(...(await Promise.all(playing)))
-  }
-  return cases
+  return playCases({ campaign: 'slow', seed, json }, plans, play, printShares)
 }
 
 async function play(plan: SlowCase, program: Program): Promise<CaseVerdict> {
@@ -106,10 +63,7 @@ async function play(plan: SlowCase, program: Program): Promise<CaseVerdict> {
   const run = await runSlowCase(plan, { ...program, say })
   const { broken, ...progress } = judgeProgress(run.progress)
   const verdict = { ...judge(run.evidence, broken), slowness: slowness.name, relays, progress }
-  if (!verdict.ok) {
-    const evidence = { ...run.evidence, answers: run.evidence.answers.all(), progress: run.progress }
-    say(`all evidence is in ${await keepEvidence(evidence, verdict)}`)
-  }
+  await keepIfBroken(run, verdict, say)
   return verdict
 }
 
@@ -140,7 +94,5 @@ function printShares(cases: readonly CaseVerdict[]): void {
       `${updateMs.shortest}-${updateMs.longest}`,
     ]
   })
-  for (const row of [head, ...rows])
-    console.log(row.map((cell, column) => String(cell).padStart(head[column]?.length ?? 0)).join('  '))
-  console.log()
+  printTable(head, rows)
 }

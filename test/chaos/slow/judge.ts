@@ -3,17 +3,20 @@ import type { Arrival } from '../duplicates.ts'
 import type { Update } from './plain-loop.ts'
 import type { Slowness } from './slownesses.ts'
 
-type Delivery = Pick<Arrival, 'eventId' | 'at'>
+export type Delivery = Pick<Arrival, 'eventId' | 'at'>
 
-export interface ProgressEvidence {
-  readonly slowness: Pick<Slowness, 'of' | 'delaysMs'>
-  /** When the slowness began and ended, in microseconds since 1970. */
+export interface Deliveries {
+  /** When the trouble began and ended, in microseconds since 1970. */
   readonly from: bigint
   readonly until: bigint
   readonly bookings: readonly Booking[]
-  /** What each side brought to its broker during the whole run. */
+  /** What each side delivered during the whole run. */
   readonly byRelays: readonly Delivery[]
   readonly byPlainLoop: readonly Delivery[]
+}
+
+export interface ProgressEvidence extends Deliveries {
+  readonly slowness: Pick<Slowness, 'of' | 'delaysMs'>
   readonly updates: readonly Update[]
   /** How long the event loop of each relay was blocked, in ms. */
   readonly blockedMs: readonly number[]
@@ -21,17 +24,20 @@ export interface ProgressEvidence {
   readonly crashes: number
 }
 
-export interface Progress {
-  /** Events that were committed during the slowness. */
+export interface Shares {
+  /** Events that were committed during the trouble. */
   readonly written: number
-  /** How many of the written events each side delivered before the slowness ended. */
+  /** How many of the written events each side delivered before the trouble ended. */
   readonly byRelays: number
   readonly byPlainLoop: number
+  /** Broken promises, as text. Empty means success. */
+  readonly broken: readonly string[]
+}
+
+export interface Progress extends Shares {
   /** How long the updates of the plain loop took during the slowness. */
   readonly updateMs: { readonly shortest: number; readonly median: number; readonly longest: number }
   readonly crashes: number
-  /** Broken promises, as text. Empty means success. */
-  readonly broken: readonly string[]
 }
 
 /** The relays must deliver this share of what the plain loop delivers. */
@@ -40,32 +46,55 @@ const leastShareOfPlainLoop = 0.7
 const leastEventsPerSecond = 5
 const leastShareOfWritten = 0.6
 
+type Finding = readonly [isFound: boolean, text: string]
+
+export const textsOf = (findings: readonly Finding[]): string[] =>
+  findings.flatMap(([isFound, text]) => (isFound ? text : []))
+
+const isDuring = ({ from, until }: Deliveries, at: bigint | undefined): boolean =>
+  at !== undefined && from <= at && at <= until
+
+/** The ids of the events that were committed during the trouble. */
+export function writtenDuring(evidence: Deliveries): Set<string> {
+  const bookings = evidence.bookings.filter(({ committedAt }) => isDuring(evidence, committedAt))
+  return new Set(bookings.flatMap(({ eventIds }) => eventIds))
+}
+
+/** Compares what both sides delivered during the trouble, and judges whether the comparison is fair. Pure. */
+export function judgeShares(evidence: Deliveries, side = 'the relays'): Shares {
+  const events = writtenDuring(evidence)
+  const count = (deliveries: readonly Delivery[]): number =>
+    new Set(
+      deliveries
+        .filter(({ eventId, at }) => events.has(eventId) && isDuring(evidence, at))
+        .map(({ eventId }) => eventId),
+    ).size
+  const [written, byRelays, byPlainLoop] = [events.size, count(evidence.byRelays), count(evidence.byPlainLoop)]
+  const ms = msBetween(evidence.from, evidence.until)
+  const broken = textsOf([
+    [
+      byRelays < leastShareOfPlainLoop * byPlainLoop,
+      `${side} delivered ${byRelays} events, which is less than ${leastShareOfPlainLoop} of the plain loop's ${byPlainLoop}`,
+    ],
+    [written < (leastEventsPerSecond * ms) / 1000, `only ${written} events were written in ${ms} ms`],
+    [byPlainLoop < leastShareOfWritten * written, `the plain loop delivered only ${byPlainLoop} of ${written} events`],
+  ])
+  return { written, byRelays, byPlainLoop, broken }
+}
+
 /** Judges what was delivered during a slowness, and whether the run can show that. Pure. */
 export function judgeProgress(evidence: ProgressEvidence): Progress {
-  const { slowness, from, until, bookings, updates, blockedMs, crashes } = evidence
-  const isDuring = (at: bigint | undefined): boolean => at !== undefined && from <= at && at <= until
-  const events = new Set(
-    bookings.filter(({ committedAt }) => isDuring(committedAt)).flatMap(({ eventIds }) => eventIds),
-  )
-  const count = (deliveries: readonly Delivery[]): number =>
-    new Set(deliveries.filter(({ eventId, at }) => events.has(eventId) && isDuring(at)).map(({ eventId }) => eventId))
-      .size
-  const [written, byRelays, byPlainLoop] = [events.size, count(evidence.byRelays), count(evidence.byPlainLoop)]
+  const { slowness, from, until, updates, blockedMs, crashes } = evidence
+  const shares = judgeShares(evidence)
   const durations = updates
-    .filter(({ sentAt, answeredAt }) => isDuring(sentAt) && isDuring(answeredAt))
+    .filter(({ sentAt, answeredAt }) => isDuring(evidence, sentAt) && isDuring(evidence, answeredAt))
     .map(({ sentAt, answeredAt }) => msBetween(sentAt, answeredAt))
     .toSorted((a, b) => a - b)
   const median = durations[Math.floor(durations.length / 2)] ?? 0
   const slowMs = msBetween(from, until)
 
-  const findings: [isFound: boolean, text: string][] = [
-    [
-      byRelays < leastShareOfPlainLoop * byPlainLoop,
-      `the relays delivered ${byRelays} events, which is less than ${leastShareOfPlainLoop} of the plain loop's ${byPlainLoop}`,
-    ],
+  const findings: Finding[] = [
     [crashes > 0, `slots counted ${crashes} crashes`],
-    [written < (leastEventsPerSecond * slowMs) / 1000, `only ${written} events were written in ${slowMs} ms`],
-    [byPlainLoop < leastShareOfWritten * written, `the plain loop delivered only ${byPlainLoop} of ${written} events`],
     [
       median < 0.9 * Math.min(...slowness.delaysMs),
       `the plain loop was not slowed down: its median update took ${median} ms`,
@@ -76,15 +105,13 @@ export function judgeProgress(evidence: ProgressEvidence): Progress {
     ],
   ]
   return {
-    written,
-    byRelays,
-    byPlainLoop,
+    ...shares,
     updateMs: { shortest: durations[0] ?? 0, median, longest: durations.at(-1) ?? 0 },
     crashes,
-    broken: findings.filter(([isFound]) => isFound).map(([, text]) => text),
+    broken: [...shares.broken, ...textsOf(findings)],
   }
 }
 
-function msBetween(from: bigint, until: bigint): number {
+export function msBetween(from: bigint, until: bigint): number {
   return Number((until - from) / 1000n)
 }

@@ -9,7 +9,7 @@ import type { FromPlainLoop, PlainLoopOrders, ToPlainLoop } from './plain-loop.t
 
 // This is the outbox that people write by hand: it selects 100 pending rows, publishes them in one call, and updates them.
 
-/** After an empty round, the loop waits as long as an idle relay does between two polls. */
+/** After an empty or a failed round, the loop waits as long as an idle relay does between two polls. */
 const idleMs = 200
 const selectSql = `select id::text, event_id::text "eventId", topic, key, payload, '{}'::json headers
 from chaos.plain_events where not is_published order by plain_events.id limit 100`
@@ -34,8 +34,11 @@ for (;;) {
     await delay(idleMs)
     continue
   }
-  const { acknowledged, failure } = await publisher.publish(rows, new AbortController().signal)
-  if (acknowledged < rows.length) throw new Error('The broker refused events of the plain loop.', { cause: failure })
+  const { acknowledged } = await publisher.publish(rows, new AbortController().signal)
+  if (acknowledged < rows.length) {
+    await delay(idleMs)
+    continue
+  }
   const sentAt = wallTime()
   await db.query(updateSql, [rows.map(({ id }) => id)])
   tell({ kind: 'updated', sentAt, answeredAt: wallTime() })

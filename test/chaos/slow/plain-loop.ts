@@ -1,9 +1,8 @@
 import { startChild } from '@inorder/harness'
 import type { PublishReply, PublishRequest } from '../../../packages/cli/src/demo/remote-publisher.ts'
-import { inProcessBroker } from '../broker.ts'
+import type { CampaignBroker } from '../broker.ts'
 import { bundle } from '../bundle.ts'
-import type { Arrival } from '../duplicates.ts'
-import { acknowledgeAfterMs, type Fixture } from '../fixture.ts'
+import type { Fixture } from '../fixture.ts'
 import type { SlowTurnsOrder } from '../slow-turns.ts'
 
 export interface PlainLoopOrders {
@@ -21,10 +20,9 @@ export interface Update {
 export type ToPlainLoop = PublishReply | SlowTurnsOrder
 export type FromPlainLoop = PublishRequest | { readonly kind: 'started' } | ({ readonly kind: 'updated' } & Update)
 
-/** The process that the relays are compared with. It has its own table and its own broker. */
+/** The process that the relays are compared with. It has its own table, and its own broker or destination. */
 export interface PlainLoop extends AsyncDisposable {
   readonly updates: readonly Update[]
-  read(): Promise<Arrival[]>
   slowTurns(ms: number): void
 }
 
@@ -41,10 +39,12 @@ end $$;
 create trigger copy_event after insert on outbox.events for each row execute function chaos.copy_event();`
 
 /** Resolves when the loop runs. It reaches the database in the same way as the relays. */
-export async function startPlainLoop({ db, databaseUrl, unexpected }: Fixture): Promise<PlainLoop> {
+export async function startPlainLoop(
+  { db, databaseUrl, unexpected }: Fixture,
+  broker: Pick<CampaignBroker, 'publish'>,
+): Promise<PlainLoop> {
   await db.query(setupSql)
   const program = await bundle(new URL('./plain-loop-process.ts', import.meta.url))
-  const broker = inProcessBroker(acknowledgeAfterMs)
   const updates: Update[] = []
   const orders: PlainLoopOrders = { name: 'plain-loop', databaseUrl }
   const child = startChild<ToPlainLoop>(program, orders, (message) => {
@@ -55,13 +55,11 @@ export async function startPlainLoop({ db, databaseUrl, unexpected }: Fixture): 
   await child.started
   return {
     updates,
-    read: () => broker.read(),
     slowTurns: (ms) => child.send({ kind: 'slow-turns', ms }),
     async [Symbol.asyncDispose]() {
       child.kill()
       const how = await child.ended
       if (how !== 'SIGKILL') unexpected.push(`the plain loop ended with ${how}`)
-      await broker[Symbol.asyncDispose]()
     },
   }
 }
