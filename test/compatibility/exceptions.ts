@@ -8,6 +8,16 @@ export const exceptions: readonly Exception[] = [
     kind: 'corrected wrong result',
     reason: 'Its own `erase` already failed with the documented grants, which lacked UPDATE on `failures`.',
   },
+  {
+    release: '9b33c40a',
+    guard: 'tests',
+    names: [
+      'packages/core/test/relay/schedule/breaker.unit.test.ts: an unavailable destination > is probed less and less often, up to the longest pause',
+    ],
+    kind: 'corrected wrong result',
+    reason:
+      'With pauses that only doubled, an endpoint that came and went could miss every probe. The two limits of a pause still hold.',
+  },
 ]
 
 export function exceptionsOf(commit: string, guard: Guard): Exception[] {

@@ -337,9 +337,10 @@ export class Engine {
 
   #judgementOf({ key, destination }: Batch): Judgement {
     const acknowledgedNow = this.stages.scheduler.acknowledgedBy(destination)
+    const isSilent = this.stages.scheduler.isSilent(destination)
     // Without a spread, which took 2 % of the relay's CPU time.
     const { policy, random, longestPauseMs } = this.stages.retryRules
-    return { policy, random, longestPauseMs, nowMs: performance.now(), before: key.unknown, acknowledgedNow }
+    return { policy, random, longestPauseMs, nowMs: performance.now(), before: key.unknown, acknowledgedNow, isSilent }
   }
 
   #quiet(): Promise<void> {

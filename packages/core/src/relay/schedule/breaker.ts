@@ -57,6 +57,13 @@ interface State {
   cause: unknown
 }
 
+/**
+ * Above `shortPauseMs`, a pause is at most this part of the outage so far. If pauses only doubled, a recovery could take as long as its
+ * outage, and a destination that comes and goes could miss every probe.
+ */
+const partOfOutage = 1 / 10
+const shortPauseMs = 1000
+
 export function createBreakers(pause: BreakerPause): Breakers {
   const states = new Map<string, State>()
   /** For each destination the lane that probes the whole publisher there. */
@@ -85,7 +92,8 @@ export function createBreakers(pause: BreakerPause): Breakers {
   function again(state: State, now: number, asked: AskedWait = {}): void {
     state.lastProbe = state.probe ?? state.lastProbe
     state.probe = null
-    state.pauseMs = Math.min(state.pauseMs * 2, pause.maxMs)
+    const ofOutageMs = Math.max((now - state.sinceMs) * partOfOutage, shortPauseMs, pause.minMs)
+    state.pauseMs = Math.min(state.pauseMs * 2, ofOutageMs, pause.maxMs)
     state.until = now + waitMs(asked, state.pauseMs)
   }
 

@@ -70,6 +70,8 @@ export interface Delayed {
   readonly eventId: string
   readonly until: number
   readonly destination: string
+  /** The event failed while its destination was silent, so the destination's next acknowledgement ends the delay. */
+  readonly endsWithOutage?: true
 }
 
 /** What keys without events in memory wait for. Each reason gets an equal share of memory. */

@@ -54,6 +54,8 @@ export interface Judgement extends JudgingRules {
   readonly before: UnknownTries | undefined
   /** How many events the destination has acknowledged to this relay so far. */
   readonly acknowledgedNow: number
+  /** Another outage has begun since the destination's last acknowledgement, which therefore proves nothing about this try. */
+  readonly isSilent?: boolean
 }
 
 export function judgingRulesOf(settings: RelaySettings): JudgingRules {
@@ -83,12 +85,13 @@ export function decideBatch(batch: readonly EventRow[], outcome: Outcome, judgem
   if (failure.kind === 'unknown' || failure.kind === 'transient') {
     const known = judgement.before?.eventId === stopped.eventId ? judgement.before : undefined
     // A first attempt cannot show whether the destination has an outage. Later ones count once it acknowledged another
-    // event, or answered while this one timed out.
+    // event and has not fallen silent since, or answered while this one timed out.
     const counts =
       failure.kind === 'unknown' &&
       failure.passing !== true &&
       known !== undefined &&
-      (judgement.acknowledgedNow > known.acknowledgedThen || outcome.isEventAtFault === true)
+      ((judgement.acknowledgedNow > known.acknowledgedThen && judgement.isSilent !== true) ||
+        outcome.isEventAtFault === true)
     if (!counts) {
       const unknown = { ...oneMoreTry(stopped, failure.cause, judgement), timedOut: failure.timedOut }
       const ownMs = Math.min(

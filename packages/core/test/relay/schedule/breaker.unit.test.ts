@@ -23,19 +23,32 @@ describe('an unavailable destination', () => {
     expect(breakers.probeAt('orders')).toBe(Infinity)
   })
 
-  it('is probed less and less often, up to the longest pause', () => {
-    const breakers = createBreakers(pause)
-    let now = 0
+  /** Returns the pauses between the probes of an outage that lasts this long. */
+  function pausesOf(limits: typeof pause, outageMs: number): number[] {
+    const breakers = createBreakers(limits)
     const pauses: number[] = []
-    breakers.unavailable('orders', now, 'down')
-    for (let probe = 0; probe < 7; probe++) {
-      const at = breakers.probeAt('orders')
-      pauses.push(at - now)
-      now = at
-      expect(breakers.admit('orders', `lane-${String(probe)}`, now)).toBe('probe')
+    breakers.unavailable('orders', 0, 'down')
+    for (let now = 0; now < outageMs; ) {
+      pauses.push(Math.round(breakers.probeAt('orders') - now))
+      now = breakers.probeAt('orders')
+      expect(breakers.admit('orders', `lane-${String(now)}`, now)).toBe('probe')
       breakers.unavailable('orders', now, 'down')
     }
-    expect(pauses).toEqual([100, 200, 400, 800, 1600, 2000, 2000])
+    return pauses
+  }
+
+  it('is probed less and less often, up to the longest pause', () => {
+    const pauses = pausesOf(pause, 60_000)
+    expect([pauses.slice(0, 6), pauses.at(-1)]).toEqual([[100, 200, 400, 800, 1000, 1000], 2000])
+    expect(pauses).toEqual(pauses.toSorted((a, b) => a - b))
+  })
+
+  it.each([30_000, 600_000])('is probed within a tenth of an outage of %i ms', (outageMs) => {
+    expect(Math.max(...pausesOf({ minMs: 100, maxMs: 300_000 }, outageMs))).toBeLessThanOrEqual(outageMs / 10)
+  })
+
+  it('is never probed sooner than the shortest pause', () => {
+    expect(pausesOf({ minMs: 5000, maxMs: 300_000 }, 20_000)).toEqual([5000, 5000, 5000, 5000])
   })
 
   it('is not paused longer by answers to events that were in flight when it went down', () => {
