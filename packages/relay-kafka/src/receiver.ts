@@ -17,9 +17,10 @@ import { readTopic } from './findings.ts'
 import { FetchSize } from './receive/fetch-size.ts'
 import { answerMs, type GroupClient, inTime } from './receive/group-client.ts'
 import { runMember } from './receive/membership.ts'
-import { messageOf, type Start } from './receive/partitions.ts'
+import { messageOf } from './receive/partitions.ts'
 import { sourceOf } from './receive/positions.ts'
 import { receivingProblem, refusalOf, risks } from './receive/problems.ts'
+import { Starts } from './receive/starts.ts'
 import type { SessionClient } from './session.ts'
 
 /** The options of the receiver. Only the configuration of the client depends on the client. */
@@ -74,23 +75,15 @@ export function checkReceiverOptions(options: ReceiverOptions<unknown>, clientPr
 export function createReceiver(options: ReceiverOptions<unknown>, cluster: ReceivableCluster): Receiver {
   const { name, sessionTimeoutMs } = fillDefaults(options, kafkaReceiverTable)
   const topics = [...new Set([options.topic].flat())]
-  /** By the time of `startAt`. */
-  const starts = new Map<number, readonly Start[]>()
+  const starts = new Starts()
+  const lostMembers = new Map<string, string>()
   const fetchSize = new FetchSize(sessionTimeoutMs)
 
-  /** Read once, by the first check: a record that comes after `start` then counts, whatever time its producer gives it. */
-  async function startsOf({ name: group, startAt, signal }: Omit<ReceiverContext, 'store'>): Promise<readonly Start[]> {
-    if (startAt === undefined) return []
-    const known = starts.get(startAt.getTime())
-    if (known !== undefined) return known
+  async function fixStarts({ name: group, startAt, signal }: Omit<ReceiverContext, 'store'>): Promise<void> {
+    if (startAt === undefined) return
     const client = cluster.open(answerMs)
     try {
-      const places: Start[] = []
-      for (const topic of topics)
-        for (const { partition, from, end } of await inTime(client.ranges(topic, startAt), signal))
-          places.push({ topic, partition, from: from < 0n ? end : from, isRecord: from >= 0n })
-      starts.set(startAt.getTime(), places)
-      return places
+      for (const topic of topics) await starts.fix({ name: group, startAt, client }, topic, signal)
     } catch (error) {
       throw receivingProblem(error, cluster.access, group, topics)
     } finally {
@@ -122,15 +115,14 @@ export function createReceiver(options: ReceiverOptions<unknown>, cluster: Recei
         admin.destroy(new Error('The check has ended'))
         await admin.ended
       }
-      await startsOf(context)
+      await fixStarts(context)
     },
     async receive(context) {
       const { name: group, signal } = context
       // Long enough for a join and for a fetch. Other requests have their own deadline.
       const client = cluster.open(sessionTimeoutMs + answerMs)
       try {
-        const reading = { ...context, client, fetchSize, starts: await startsOf(context) }
-        await runMember(reading, { topics, sessionTimeoutMs }, signal)
+        await runMember({ ...context, client, fetchSize, starts }, { topics, sessionTimeoutMs, lostMembers }, signal)
       } catch (error) {
         if (!signal.aborted) throw receivingProblem(error, cluster.access, group, topics)
       } finally {

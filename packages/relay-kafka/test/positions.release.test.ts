@@ -10,6 +10,8 @@ async function startBroker() {
   return { server, config, direct: await observe(config) }
 }
 
+const patience = { timeout: 60_000, interval: 200 }
+
 type Broker = Awaited<ReturnType<typeof startBroker>>
 
 describe('the positions of an inbox', () => {
@@ -71,6 +73,14 @@ describe('the positions of an inbox', () => {
           withOwn(async ({ admin }) =>
             admin.deleteTopicRecords({ topic, partitions: await admin.fetchTopicOffsets(topic) }),
           ),
+        deleteGroup: (groupId: string) => withOwn(({ admin }) => admin.deleteGroups([groupId])),
+        /** Starts an ordinary consumer of kafkajs in this group, and resolves with it once it has joined. */
+        async previousClient(groupId: string) {
+          const consumer = direct.kafka.consumer({ groupId, maxWaitTimeInMs: 200 })
+          await consumer.subscribe({ topic, fromBeginning: true })
+          await consumer.run({ eachMessage: () => Promise.resolve() })
+          return consumer
+        },
         createAgain: () =>
           withOwn(async (own) => {
             await own.admin.deleteTopics({ topics: [topic] })
@@ -80,6 +90,71 @@ describe('the positions of an inbox', () => {
     }
 
     testPositions(open)
+
+    positionTest(
+      open,
+      'a consumer that takes a group over repeats nothing that the previous client has read meanwhile',
+      async ({ name, source, inbox, expect }) => {
+        const previous = await source.previousClient(name)
+        const readsItself = (label: string) =>
+          source.send(label).then(() => expect.poll(() => source.isAcknowledged(name), patience).toBe(true))
+        await readsItself('a1')
+        const first = await inbox.start()
+        await expect.poll(() => inbox.column('table inbox_billing.positions'), patience).not.toEqual([])
+        const restore = await inbox.backUp()
+        await readsItself('a2')
+        await previous.disconnect()
+        await source.send('a3')
+        await inbox.reaches('a3')
+        expect([inbox.said('has moved the group'), inbox.said('ahead of the inbox')]).toEqual([true, false])
+        // A backup from before the inbox's first message still leads back to that message, and no further.
+        await first.stop()
+        await restore()
+        await source.send('a4')
+        await inbox.runTo('a3 a4')
+      },
+    )
+
+    for (const [how, options] of [
+      ['without startAt', {}],
+      ['with startAt', { startAt: new Date(Date.now() - 3_600_000) }],
+    ] as const)
+      for (const unread of [['a2'], []])
+        positionTest(
+          open,
+          `a consumer ${how} whose offsets and records have expired reports ${unread.length} losses`,
+          async ({ name, source, inbox, expect }) => {
+            await source.send('a1')
+            await inbox.runTo('a1', options)
+            for (const label of unread) await source.send(label)
+            await Promise.all([source.deleteMessages(), source.deleteGroup(name)])
+            await source.send('a3')
+            await inbox.runTo('a1 a3', options)
+            expect(await inbox.held()).toEqual(
+              unread.map(() => expect.stringContaining('deleted the offsets 1 to 1') as string),
+            )
+          },
+        )
+
+    positionTest(
+      open,
+      'a running consumer with startAt reads the first records of a topic that is created again',
+      async ({ source, inbox }) => {
+        const receiver = source.receiver()
+        let mayConnect = Promise.resolve()
+        await source.send('old1', 'old2')
+        await inbox.start({
+          startAt: 'now',
+          receiver: { ...receiver, check: (context) => mayConnect.then(() => receiver.check?.(context)) },
+        })
+        await source.send('a1')
+        await inbox.reaches('a1')
+        // The new topic has its records before the consumer connects again.
+        mayConnect = source.createAgain().then(() => source.send('a2', 'a3', 'a4'))
+        await mayConnect
+        await inbox.reaches('a1 a2 a3 a4')
+      },
+    )
 
     positionTest(open, 'the holes that transactions leave are no gap', async ({ source, inbox, expect }) => {
       const first = await inbox.start()

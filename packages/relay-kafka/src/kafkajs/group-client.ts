@@ -55,9 +55,9 @@ export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number)
 
 function coordinatorOf(broker: GroupBroker, groupId: string): Coordinator {
   return {
-    async join({ memberId, timeoutMs, protocol }) {
+    async join({ memberId, timeoutMs, protocols }) {
       const timeouts = { sessionTimeout: timeoutMs, rebalanceTimeout: timeoutMs }
-      const joined = await broker.joinGroup({ groupId, memberId, ...timeouts, groupProtocols: [protocol] })
+      const joined = await broker.joinGroup({ groupId, memberId, ...timeouts, groupProtocols: [...protocols] })
       const members = joined.members.map((each) => ({ memberId: each.memberId, bytes: each.memberMetadata }))
       return { memberId: joined.memberId, generationId: joined.generationId, members }
     },

@@ -64,9 +64,9 @@ type Ask = <Answer>(request: (coordinator: Connection) => Promise<Answer>) => Pr
 
 function coordinatorOf(ask: Ask, groupId: string): Coordinator {
   return {
-    async join({ memberId, timeoutMs, protocol }) {
+    async join({ memberId, timeoutMs, protocols }) {
       const joinAs = (to: Connection, id: string): Promise<joinGroupV6.JoinGroupResponse> =>
-        joinGroupV6.api.async(to, groupId, timeoutMs, timeoutMs, id, null, protocolType, [protocol])
+        joinGroupV6.api.async(to, groupId, timeoutMs, timeoutMs, id, null, protocolType, [...protocols])
       const joined = await ask((to) =>
         joinAs(to, memberId).catch((error: unknown) => {
           if (answerOf(inKafkaTerms(error)) !== groupAnswers.memberIdRequired) throw error

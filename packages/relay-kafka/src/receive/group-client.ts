@@ -28,7 +28,8 @@ export interface Coordinator {
   join(request: {
     readonly memberId: string
     readonly timeoutMs: number
-    readonly protocol: { readonly name: string; readonly metadata: Buffer }
+    /** The member prefers the first. */
+    readonly protocols: readonly { readonly name: string; readonly metadata: Buffer }[]
   }): Promise<Member & { readonly members: readonly MemberBytes[] }>
   /** Resolves with this member's assignment. Only the leader of the group sends any. */
   sync(member: Member, assignments: readonly MemberBytes[]): Promise<Buffer>

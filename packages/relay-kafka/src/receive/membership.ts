@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { WaitingMessages } from '@inorder/core'
@@ -20,6 +21,8 @@ import { asksToRejoin, groupAnswers } from './problems.ts'
 export interface MemberSettings {
   readonly topics: readonly string[]
   readonly sessionTimeoutMs: number
+  /** By group, the id of a member that could not leave. Under a new id, the next join would wait until that member's session has timed out. */
+  readonly lostMembers: Map<string, string>
 }
 
 interface Joined {
@@ -46,7 +49,12 @@ const joinPauseMs = 200
  */
 export async function runMember(reading: Reading, settings: MemberSettings, stopped: AbortSignal): Promise<void> {
   const { client, name, owner } = reading
-  const { topics, sessionTimeoutMs } = settings
+  const { topics, sessionTimeoutMs, lostMembers } = settings
+  let memberId = lostMembers.get(name) ?? ''
+  lostMembers.delete(name)
+  // A commit of the lost connection may still be on its way. Kafka refuses it only in a new generation, and begins a generation if a
+  // member's protocols have changed. No other member offers this protocol, so the group never chooses it over the first.
+  const fence = memberId === '' ? [] : [{ name: `${protocolName} connection ${randomUUID()}`, metadata: Buffer.of() }]
   const movedKeys = new MovedKeys(client, reading.damage)
   const failed = new AbortController()
   const scope = firstAbort([stopped, failed.signal])
@@ -55,7 +63,8 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
   const left = new AbortController()
   // Each leader has a commit in flight, and Node warns of more than ten listeners.
   setMaxListeners(0, left.signal)
-  let known: { readonly coordinator: Coordinator; readonly memberId: string } | undefined
+  /** The coordinator of the latest join that has succeeded. */
+  let known: Coordinator | undefined
   /** The readings of all generations, in sequence: a waiting `store` also limits the memory of later ones. */
   let read = Promise.resolve()
   let hasBegun = false
@@ -66,18 +75,31 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
     return subscriptionBytes(counts, reading.members?.ownId)
   }
 
+  async function findCoordinator(): Promise<Coordinator> {
+    const coordinator = await inTime(client.coordinator(name), signal)
+    return {
+      ...coordinator,
+      async committed(topic, partitions) {
+        const places = await coordinator.committed(topic, partitions)
+        reading.starts.sawOffsets(reading, topic, places)
+        return places
+      },
+    }
+  }
+
   async function join(tries = 1): Promise<Joined> {
     const joinMs = sessionTimeoutMs + answerMs
     try {
       const subscription = await subscribe()
-      const coordinator = await inTime(client.coordinator(name), signal)
+      const coordinator = await findCoordinator()
       if (!hasBegun) await recordBeginning(reading, coordinator, topics, signal)
       hasBegun = true
       // Kafka admits no member with another protocol.
       const protocol = { name: owner === undefined ? protocolName : `${protocolName}-${owner}`, metadata: subscription }
-      const request = { memberId: known?.memberId ?? '', timeoutMs: sessionTimeoutMs, protocol }
+      const request = { memberId, timeoutMs: sessionTimeoutMs, protocols: [protocol, ...fence] }
       const { members, ...member } = await inTime(coordinator.join(request), signal, joinMs)
-      known = { coordinator, memberId: member.memberId }
+      known = coordinator
+      memberId = member.memberId
       const assigned = await inTime(coordinator.sync(member, assignmentsFor(members)), signal, joinMs)
       return {
         coordinator,
@@ -88,7 +110,7 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
       }
     } catch (error) {
       if (!asksToRejoin(error) || tries === joinTries) throw error
-      if (answerOf(error) === groupAnswers.unknownMember) known = undefined
+      if (answerOf(error) === groupAnswers.unknownMember) [known, memberId] = [undefined, '']
       await delay(joinPauseMs, undefined, { signal })
       return join(tries + 1)
     }
@@ -135,7 +157,7 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
 
   reading.countWith?.(async () => {
     if (known === undefined) throw new Error('The replica has not joined its group')
-    const { coordinator } = known
+    const coordinator = known
     const counts: WaitingMessages[] = []
     for (const topic of topics) {
       const ranges = await movedKeys.ranges(topic, signal)
@@ -149,7 +171,9 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
   } finally {
     scope.release()
     // Without this the other replicas would wait for the session timeout.
-    if (known !== undefined) await inTime(known.coordinator.leave(known.memberId), left.signal, handOverMs).catch(noop)
+    const remember = (): void => void lostMembers.set(name, memberId)
+    if (known !== undefined) await inTime(known.leave(memberId), left.signal, handOverMs).catch(remember)
+    else if (memberId !== '') remember()
     left.abort()
   }
 }

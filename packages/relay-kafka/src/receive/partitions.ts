@@ -10,7 +10,8 @@ import type { MarkedPlace } from './commit-mark.ts'
 import type { FetchSize } from './fetch-size.ts'
 import { type Coordinator, type GroupClient, inTime } from './group-client.ts'
 import type { MovedKeys } from './moved-keys.ts'
-import { positionsBehind, recordMarks, resetPositions, spanOf } from './positions.ts'
+import { positionsBeforeOldest, positionsBehind, recordMarks, resetPositions, spanOf } from './positions.ts'
+import type { Starts } from './starts.ts'
 
 /** The partitions of a member, from one rebalance to the next. */
 export interface Generation {
@@ -22,17 +23,10 @@ export interface Generation {
   readonly ended: AbortSignal
 }
 
-/** Where `startAt` lets the group begin. */
-export interface Start extends Place {
-  /** Whether the partition had a record of that time or later. */
-  readonly isRecord: boolean
-}
-
 export interface Reading extends Omit<ReceiverContext, 'signal'> {
   readonly client: GroupClient
   readonly fetchSize: FetchSize
-  /** A newer partition has none, and is read from the oldest record. */
-  readonly starts: readonly Start[]
+  readonly starts: Starts
 }
 
 /** A leader that moves is found within these attempts. A longer fault ends the connection, so that it is reported. */
@@ -70,17 +64,27 @@ export async function readPartitions(reading: Reading, generation: Generation): 
  * Gives a group without any offset in the topic those of `startAt`. It commits them for the partitions of other members too, so that
  * a later member can tell a new group from an old one that has never read some partition.
  */
-async function beginGroup(reading: Reading, generation: Generation, topic: string): Promise<void> {
-  const starts = reading.starts.filter((each) => each.topic === topic)
-  if (starts.length === 0) return
-  const partitions = starts.map(({ partition }) => partition)
+async function beginGroup(
+  reading: Reading,
+  generation: Generation,
+  topic: string,
+  partitions: readonly number[],
+): Promise<void> {
+  if (reading.startAt === undefined) return
   const committed = await inTime(generation.committed(topic, partitions), generation.ended)
   if (committed.some(({ from }) => from >= 0n)) return
+  const starts = await reading.starts.of(reading, topic, generation.ended)
   const ranges = await generation.movedKeys.ranges(topic, generation.ended)
-  const cut = starts.filter(
-    ({ isRecord, partition, from }) =>
-      isRecord && from > 0n && from === ranges.find((each) => each.partition === partition)?.from,
+  // If a partition still has a record from before `startAt`, its deleted records were not wanted either.
+  const atOldest = starts.filter(
+    ({ partition, from }) => from > 0n && from === ranges.find((each) => each.partition === partition)?.from,
   )
+  const lost = await positionsBeforeOldest(reading, atOldest)
+  for (const range of ranges) {
+    const position = lost.get(range.partition)
+    if (position !== undefined) await placeIn(reading, position, range)
+  }
+  const cut = atOldest.filter(({ isRecord }) => isRecord)
   if (cut.length > 0)
     reading.notice?.(
       `The consumer ${reading.name} starts at the oldest record in ${cut.length} of the partitions of the topic ${topic}. Those that Kafka has deleted may have been after startAt.`,
@@ -94,11 +98,17 @@ async function placesByLeader(reading: Reading, generation: Generation): Promise
   const byLeader = new Map<number, MarkedPlace[]>()
   for (const [topic, partitions] of generation.assignment) {
     const leaders = await inTime(reading.client.leaders(topic), generation.ended)
-    await beginGroup(reading, generation, topic)
+    await beginGroup(reading, generation, topic, [...leaders.keys()])
     // The offsets first: a range that was read before them could end before an offset.
     const committed = await inTime(generation.committed(topic, partitions), generation.ended)
     const ranges = await generation.movedKeys.ranges(topic, generation.ended)
-    const behind = await positionsBehind(reading, committed, ranges)
+    const oldest = ranges
+      .filter(({ partition }) => committed.some((each) => each.partition === partition && each.from < 0n))
+      .map(({ partition, from }) => ({ topic, partition, from }))
+    const behind = new Map([
+      ...(await positionsBehind(reading, committed, ranges)),
+      ...(await positionsBeforeOldest(reading, oldest)),
+    ])
     const [places, moved]: [MarkedPlace[], MarkedPlace[]] = [[], []]
     for (const partition of partitions) {
       const range = ranges.find((each) => each.partition === partition)

@@ -2,13 +2,14 @@ import type { PositionSpan, ReceiverContext, ReceiverSource, SourceStart } from 
 import type { Place, Range } from '../reader.ts'
 import type { MarkedPlace } from './commit-mark.ts'
 import { type Coordinator, type GroupClient, inTime } from './group-client.ts'
+import type { Starts } from './starts.ts'
 
 // The position of a partition is the offset of the next record, as in a commit. So the holes that transactions and compaction
 // leave belong to the span of a batch, and never look like a gap.
 
-interface Positioned extends Pick<ReceiverContext, 'begin' | 'positions' | 'startAt'> {
+interface Positioned extends Pick<ReceiverContext, 'name' | 'begin' | 'positions' | 'startAt'> {
   readonly client: GroupClient
-  readonly starts: readonly Place[]
+  readonly starts: Starts
 }
 
 export function sourceOf(topic: string): ReceiverSource {
@@ -40,11 +41,15 @@ export async function recordBeginning(
     const ranges = await inTime(client.ranges(topic), signal)
     const partitions = ranges.map(({ partition }) => partition)
     const committed = await inTime(coordinator.committed(topic, partitions), signal)
-    await begin(sourceOf(topic), sourceStartOf(committed, ranges, startAt))
+    const isNew = await begin(sourceOf(topic), sourceStartOf(committed, ranges, startAt))
+    // No release without marks has read a new source. So a commit without a mark is someone else's, even before our first commit.
+    const mark = isNew ? ({ acknowledged: 'marked' } as const) : {}
     const offsets = committed.filter(({ from }) => from >= 0n)
-    const known = offsets.length > 0 ? offsets : starts.filter((start) => start.topic === topic)
-    for (const oldest of ranges)
-      spans.push(spanOf(reading, known.find(({ partition }) => partition === oldest.partition) ?? { ...oldest, topic }))
+    const known = offsets.length > 0 ? offsets : await starts.of(reading, topic, signal)
+    for (const oldest of ranges) {
+      const place = known.find(({ partition }) => partition === oldest.partition) ?? { ...oldest, topic }
+      spans.push({ ...spanOf(reading, place), ...mark })
+    }
   }
   await positions?.advance(spans)
 }
@@ -69,6 +74,21 @@ export async function positionsBehind(
     behind.set(place.partition, own)
   }
   return behind
+}
+
+/**
+ * By partition: the inbox's position, if it lies before the given place of the oldest record. The offsets of a stopped group expire at
+ * about the same time as its unread records, and then only the inbox knows of the loss.
+ */
+export async function positionsBeforeOldest(
+  reading: Positioned,
+  oldest: readonly Place[],
+): Promise<Map<number, Place>> {
+  const spans = oldest.filter(({ from }) => from > 0n).map((place) => spanOf(reading, place))
+  const gaps = spans.length === 0 ? [] : ((await reading.positions?.advance(spans)) ?? [])
+  return new Map(
+    gaps.map(({ source, part, from }) => [Number(part), { topic: source.name, partition: Number(part), from }]),
+  )
 }
 
 /** Moves the inbox's position over the offsets that Inorder has not acknowledged itself, and resolves with the place after them. */
