@@ -52,6 +52,8 @@ export async function declareQueue(
       learned.add(name)
       if (value === undefined) args.delete(name)
       else args.set(name, value)
+      // RabbitMQ ignores this argument for an existing classic queue, but would refuse to create that queue again with it.
+      if (name === 'x-queue-type' && value !== 'quorum') args.delete('x-delivery-limit')
     }
   }
   const found = Object.fromEntries(args)

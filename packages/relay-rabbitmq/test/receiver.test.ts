@@ -185,15 +185,21 @@ describe('rabbitMqReceiver', async () => {
     await expectCount(context, rabbitMqReceiver({ url: server.url, queue }), 'billing', 30)
   })
 
-  test('reports a queue that was deleted between two connections', async () => {
-    const queue = newName()
-    const { check, notices } = replica(queue)
-    await check()
-    await observer.channel.deleteQueue(queue)
-    await check()
-    await check()
-    expect(notices).toEqual([saying(`damage: The queue ${queue} was deleted`)])
-  })
+  test.each(['its own', 'a classic'])(
+    'reports %s queue that was deleted between two connections, and creates it again',
+    async (kind) => {
+      const queue = newName()
+      if (kind === 'a classic')
+        await observer.channel.assertQueue(queue, { arguments: { 'x-single-active-consumer': true } })
+      const { check, notices } = replica(queue)
+      await check()
+      await observer.channel.deleteQueue(queue)
+      await check()
+      await check()
+      await observer.channel.checkQueue(queue)
+      expect(notices).toEqual([saying(`damage: The queue ${queue} was deleted`)])
+    },
+  )
 
   test('says that it created an exchange, whose name may be mistyped', async () => {
     const exchange = newName()
