@@ -1,5 +1,6 @@
-import { createOutbox, fromPg } from '@inorder/core'
+import { createOutbox, fromPg, type OutboxEvent, readJson } from '@inorder/core'
 import { readMigrationStatus } from '@inorder/core/doctor'
+import { handlerPublisher } from '@inorder/core/handlers'
 import { available, freshDatabase, startProgram, startRedis } from '@inorder/harness'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import { AggregationTemporality, InstrumentType } from '@opentelemetry/sdk-metrics'
@@ -48,6 +49,31 @@ test("the sample handler sends, retries or fails according to the email server's
   expect(sent).toEqual(['one', 'two', 'two', 'three'])
   const { failed } = await outbox.operator({ actor: 'test' }).counts()
   expect(failed.count).toBe(1)
+})
+
+test('with the sample handlers, the jobs of a new type outlast a rolling deployment, and keep their order', async () => {
+  const pool = await database()
+  const sent: string[] = []
+  const send = (email: string): Promise<number> => Promise.resolve(sent.push(email)).then(() => 250)
+  const { outbox, relay: old } = openHandlers(pool, send)
+  onTestFinished(() => outbox.close())
+  const handle = (event: OutboxEvent): Promise<number> => send(readJson<{ email: string }>(event).email)
+  const next = outbox.relay({ publisher: handlerPublisher({ 'email.confirm': handle, 'email.welcome': handle }) })
+  await outbox.migrate()
+  await Promise.all([old.start(), next.start()])
+  await expect.poll(() => [old.health().slots, next.health().slots]).toEqual([128, 128])
+  const users = Array.from({ length: 40 }, (_, index) => `user-${index}:`)
+  const emailsOf = (user: string): string[] => [`${user}confirm`, `${user}welcome`]
+  const jobs = users.flatMap((key) =>
+    emailsOf(key).map((email) => ({ topic: 'emails', key, type: email.replace(key, 'email.'), payload: { email } })),
+  )
+  await outbox.transaction((tx) => outbox.enqueue(tx, jobs))
+  await expect
+    .poll(async () => (await pool.query('select from background.events where attempts > 0')).rowCount)
+    .toBeGreaterThan(0)
+  await old.stop()
+  await expect.poll(() => sent.length).toBe(80)
+  expect(users.map((user) => sent.filter((email) => email.startsWith(user)))).toEqual(users.map(emailsOf))
 })
 
 test('the sample for deleting events erases only one person, and keeps events for 3 days', async () => {
