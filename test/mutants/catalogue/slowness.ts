@@ -62,7 +62,7 @@ export const slowness: readonly Mutant[] = [
     name: 'restart-waits-for-no-standby',
     promise: 'P1',
     breaks: 'After a restart, a relay publishes an event that a failover then loses together with its order.',
-    text: 'await sessions.read.run(awaitStandbyStatement)',
+    text: 'await awaitStandby(sessions.read)',
     becomes: '',
     test: 'a running relay publishes it only when the standby is back, and leaves one commit on the server meanwhile',
   },

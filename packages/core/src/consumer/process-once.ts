@@ -1,6 +1,6 @@
 import { withConnection } from '../postgres/connection/connection.ts'
 import { serverLimitsStatement } from '../postgres/connection/session.sql.ts'
-import { awaitStandbyStatement } from '../postgres/connection/standby.sql.ts'
+import { awaitStandby } from '../postgres/connection/standby.ts'
 import { inTransaction } from '../postgres/connection/transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { resultOf } from '../postgres/connection/handle.ts'
@@ -142,7 +142,7 @@ export function createInbox<Tx, Db, Given extends Tx = Tx>(options: InboxOptions
       })
       if (affected === 0) {
         // The caller acknowledges the message after its commit, so that commit must wait until the standby has the first effect.
-        await session.run(awaitStandbyStatement)
+        await awaitStandby(session)
         return { duplicate: true }
       }
       try {

@@ -1,7 +1,7 @@
 import { reportPool } from '../postgres/connection/pool-report.ts'
 import type { Lender } from '../postgres/connection/pool.ts'
 import { sqlFault } from '../postgres/connection/sql-state.ts'
-import { awaitStandbyStatement } from '../postgres/connection/standby.sql.ts'
+import { awaitStandby } from '../postgres/connection/standby.ts'
 import type { RelayState } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector, SqlSession } from '../contract/sql-client.ts'
@@ -140,7 +140,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   async function checkServer(): Promise<void> {
     await checkSchema(sessions.read)
     // A restart makes the commits visible that were still waiting for the standby, and a failover would lose them.
-    await sessions.read.run(awaitStandbyStatement)
+    await awaitStandby(sessions.read)
   }
   const reader = new Reader({
     ...common,

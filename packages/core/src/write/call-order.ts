@@ -1,7 +1,7 @@
 import { OutboxError } from '../contract/errors.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import { noop } from '../kit/waits.ts'
-import { ForeignEnqueue } from '../postgres/connection/foreign-enqueues.ts'
+import { ForeignEnqueue, foreignEnqueuesIn } from '../postgres/connection/foreign-enqueues.ts'
 import { behindHandle } from '../postgres/connection/handle.ts'
 import { type ReusedSession, transactionOf } from '../postgres/connection/open-transactions.ts'
 
@@ -46,6 +46,11 @@ export class CallTurn {
     return this.#line.size === 1 || this.#line.values().next().value === this
   }
 
+  /** An earlier call has given up its place while it waits for its locks. A call that needs no lock could now overtake its insert. */
+  get followsLocks(): boolean {
+    return this.#mayShareLine && foreignEnqueuesIn(this.#key).some(({ waitsForLocks }) => waitsForLocks)
+  }
+
   /** Resolves when a call that is not the first has become the first. */
   earlierCalls(): Promise<void> {
     return new Promise((resolve) => (this.#resume = resolve))
@@ -66,8 +71,8 @@ export class CallTurn {
 
   /**
    * The call has asked for the locks of its keys. In a shared line it must not keep its place meanwhile, because the transaction that holds
-   * those keys may have the next call. If the next call is of the same transaction, it begins with its locks too, and one connection
-   * answers in order. So a single insert still comes before the insert of the next call.
+   * those keys may have the next call. If the next call is of the same transaction, it begins with another statement too, and one
+   * connection answers in order. So a single insert still comes before the insert of the next call.
    */
   askedForLocks(answer: Promise<unknown>, inserts: number): void {
     this.#foreign?.askedForLocks(answer)

@@ -5,7 +5,7 @@ import { rawSize } from '../../kit/adapter/raw-message.ts'
 import { Portion } from '../../postgres/connection/portion.ts'
 import type { Session } from '../../postgres/connection/session.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
-import { awaitStandbyStatement } from '../../postgres/connection/standby.sql.ts'
+import { awaitStandby } from '../../postgres/connection/standby.ts'
 import { maxPurge } from '../../postgres/retention/purge.sql.ts'
 import type { RecordAccess } from '../../postgres/schema/inbox-record.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
@@ -250,7 +250,7 @@ export class InboxWriter {
         )
         if (stored.check !== undefined) requireNoGap(this.#gapsOf(spans, stored.check))
         // The broker forgets a duplicate too, so the standby must have its first copy. The commit of a new row has already waited for that.
-        if (stored.added === 0) await session.run(awaitStandbyStatement)
+        if (stored.added === 0) await awaitStandby(session)
         progress.server ??= stored.check?.server
         progress.hasMoved = stored.added === progress.messages
         this.#backlog.events += stored.added

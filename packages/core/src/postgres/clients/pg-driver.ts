@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks'
 import type { EventEmitter } from 'node:events'
 import { afterThisTurn } from '../../kit/waits.ts'
 import { knownStatus, type PgClient } from './pg-statement.ts'
@@ -47,12 +48,16 @@ export async function isKnownToBeSound(client: unknown): Promise<boolean> {
  * the same round trip, but it would overtake the ORM's earlier queries, and miss its hooks, its logger and its error classes.
  */
 export function stateParameter(driver: PgDriver): { wasSent: boolean; toPostgres(): string } {
+  // An injected client forwards to the client of the current request, but pg sends a queued statement from the context of its socket.
+  const caller = new AsyncResource('inorder')
   return {
     wasSent: false,
     toPostgres() {
       this.wasSent = true
-      const isNext = driver.readyForQuery || driver._activeQuery?.values?.includes(this) === true
-      return isNext && driver.getTransactionStatus?.() === 'T' ? 'open' : 'none'
+      return caller.runInAsyncScope(() => {
+        const isNext = driver.readyForQuery || driver._activeQuery?.values?.includes(this) === true
+        return isNext && driver.getTransactionStatus?.() === 'T' ? 'open' : 'none'
+      })
     },
   }
 }

@@ -1,10 +1,15 @@
 import type { Statement } from '../../contract/sql-client.ts'
 import { quoteLiteral } from '../schema/names.ts'
-import { withFlushSql } from './session.sql.ts'
+import { onPrimarySql, withFlushSql } from './session.sql.ts'
+
+/** Returns a row if the server has a synchronous standby. No parameters. Reads no table. Locks: none. */
+export const hasStandbyStatement: Statement = {
+  text: `select ${onPrimarySql} where current_setting('synchronous_standby_names') <> ''`,
+  values: [],
+}
 
 /**
- * Makes the commit of its transaction wait until the synchronous standby has every row that is visible now. Without such a standby, it
- * does nothing. No parameters. Reads no table. Locks: none.
+ * Makes the commit of its transaction wait until the synchronous standby has every row that is visible now. No parameters. Reads no table. Locks: none.
  *
  * A visible row does not prove that the standby has it. A commit that waits for the standby becomes visible when the server restarts, and
  * a transaction that only reads that row waits for nobody. A commit waits only if its transaction has written to the WAL.
@@ -15,7 +20,6 @@ import { withFlushSql } from './session.sql.ts'
  */
 export const awaitStandbyStatement: Statement = {
   text: `do ${quoteLiteral(`begin
-  if current_setting('synchronous_standby_names') = '' then return; end if;
   perform ${withFlushSql};
   begin
     perform pg_logical_emit_message(true, 'inorder', '');

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { z } from 'zod'
-import { createOutbox, defineEvents, type Outbox } from '../../../src/index.ts'
+import { createOutbox, defineEvents, type EventInput, type Outbox } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { event, type Features, type OpenLibrary, openShop, type Shop } from './library.ts'
 
@@ -75,7 +75,10 @@ export function overlapPromises(open: OpenLibrary, { savepoints }: Features): vo
   it('with serializeWrites, they are stored in the order of the calls', async () => {
     const payloads = Array.from({ length: 30 }, (_, index) => index)
     async function enqueueAll(tx: unknown): Promise<void> {
-      await Promise.all(payloads.map((payload) => serialized.enqueue(tx, { ...event, payload })))
+      // Every third call comes from an outbox without that option.
+      await Promise.all(
+        payloads.map((payload) => (payload % 3 === 2 ? shop.outbox : serialized).enqueue(tx, { ...event, payload })),
+      )
     }
     await shop.library.begin(enqueueAll)
     await request(() => enqueueAll(injected))
@@ -100,6 +103,28 @@ export function overlapPromises(open: OpenLibrary, { savepoints }: Features): vo
     expect(await whileOneWaits(() => serialized.enqueue(injected, refused))).toEqual(['rejected', 'fulfilled'])
     expect(await takePayloads(shop)).toEqual(['waited'])
   })
+
+  it.each(['with', 'without'])(
+    '%s serializeWrites, no call succeeds as the duplicate of a row that a refused call takes back',
+    async (way) => {
+      const outbox = way === 'with' ? serialized : shop.outbox
+      const [fresh, taken] = [1, 2].map((payload) => ({ ...event, eventId: crypto.randomUUID(), payload })) as [
+        EventInput,
+        EventInput,
+      ]
+      await shop.outbox.transaction(shop.library.db, (tx) => shop.outbox.enqueue(tx, { ...taken, payload: 'other' }))
+      let isEnqueued = false
+      await shop.library.begin(async (tx) => {
+        const [refusal, second] = await Promise.allSettled([
+          outbox.enqueue(tx, [fresh, taken]),
+          outbox.enqueue(tx, fresh),
+        ])
+        expect(refusal).toMatchObject({ reason: { code: 'EVENT_ID_CONFLICT' } })
+        isEnqueued = second.status === 'fulfilled'
+      })
+      expect(await takePayloads(shop)).toEqual(isEnqueued ? ['other', 1] : ['other'])
+    },
+  )
 
   if (savepoints !== undefined) {
     const failSavepoint = (): Promise<void> =>

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { createInbox, fromPg } from '../../../src/index.ts'
-import { awaitStandbyStatement } from '../../../src/postgres/connection/standby.sql.ts'
+import { awaitStandbyStatement, hasStandbyStatement } from '../../../src/postgres/connection/standby.sql.ts'
 import { type AbsentStandby, absentStandby, commitLocally } from '../../support/absent-standby.ts'
 import { aroundStatements } from '../../support/around-statements.ts'
 import { message } from '../../support/consumer-fixture.ts'
@@ -108,7 +108,7 @@ describe('the wait for the standby', () => {
     const fixture = await standby.anInbox()
     let waits = 0
     const client = aroundStatements(fromPg(fixture.pool), (statement, run) => {
-      waits += Number(statement.text === awaitStandbyStatement.text)
+      waits += Number(statement.text === hasStandbyStatement.text)
       return run()
     })
     const replica = await fixture.started({ client })
@@ -118,6 +118,19 @@ describe('the wait for the standby', () => {
     expect(waits).toBe(0)
     await replica.store([first, second])
     expect(waits).toBe(1)
+  })
+
+  it('needs no right to use PL/pgSQL on a server without a synchronous standby', async () => {
+    const fixture = await standby.anInbox()
+    await fixture.pool.query(`revoke usage on language plpgsql from public; create role without_plpgsql;
+      grant all on schema inbox_billing to without_plpgsql; grant all on all tables in schema inbox_billing to without_plpgsql`)
+    const client = fromPg(poolOf(fixture.url, '-c role=without_plpgsql'))
+    const replica = await fixture.started({ client })
+    onTestFinished(() => replica.stop({ graceMs: 0 }))
+    const first = message('a1')
+    await replica.store([first])
+    await replica.store([first])
+    expect(replica.counts()).toMatchObject({ duplicates: 1 })
   })
 
   it('locks no table, and writes nothing that logical replication passes on', async () => {
