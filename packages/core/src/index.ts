@@ -193,6 +193,7 @@ export type { BlockedKey, BlockedKeys } from './operate/inspect/stopped-lanes.sq
 export type { PauseTarget } from './operate/actions/pause.sql.ts'
 export type * from './entries/old-names.ts'
 export type { DuplicateRisk } from './operate/actions/consequence.ts'
+export type { ShortRetention } from './operate/inspect/short-retention.ts'
 export type { LaterPublished, Released } from './operate/actions/consequences.sql.ts'
 
 // What adapters and clients of databases give to an application. Their tools are in `@inorder/core/adapter`.

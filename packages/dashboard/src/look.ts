@@ -21,6 +21,12 @@ export function currentLook({ look, error }: Latest): Look {
   return look
 }
 
+/** Says for which topics the rates are known. They count the published events of the last minute, which a shorter retention has deleted. */
+export function knownRates({ counts: { shortRetention } }: Look): 'all' | 'some' | 'none' {
+  if (shortRetention === undefined || shortRetention.retainPublishedMs > 60_000) return 'all'
+  return shortRetention.isOfEveryTopic ? 'none' : 'some'
+}
+
 /** How long all visitors see the same figures, in ms. */
 const sharedMs = 2000
 /** How long a visitor waits for new figures during an outage: a frozen server takes 6 s to time out. */

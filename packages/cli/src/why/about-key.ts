@@ -1,5 +1,6 @@
 // This file searches all places for a key, and shows what it has found.
 import type { EventFacts, OutboxError, SqlConnector, Why } from '@inorder/core'
+import { mayWaitAtBroker } from '@inorder/core/internal'
 import type { KeyPath, PlaceError } from '@inorder/core/watch'
 import type { Context } from '../command.ts'
 import { explainEvent } from '../event-lines.ts'
@@ -21,8 +22,7 @@ export interface Search {
 export const rowName = ({ id, key }: EventFacts): string =>
   `the row #${id}, of ${key === null ? 'no key' : `the key ${key}`}`
 export const noSuchKey = (key: string): string => `No event with the key ${key} was found.`
-const whyAbsent =
-  'Check its spelling. It may have been rolled back, discarded by an operator, or purged after its retention.'
+const whyAbsent = `Check its spelling. It may have been rolled back, discarded by an operator, or purged after its retention. ${mayWaitAtBroker}`
 export const isFound = ({ events, places }: KeyPath): boolean =>
   events.length > 0 || places.some(({ stop, error }) => stop !== undefined || error !== undefined)
 

@@ -2,6 +2,7 @@
 // their own version of core. It has no API report and no page, and any name in it may change or go in any release. The command line loads
 // it for its help, so it must stay small.
 
-export { beforeDiscard, beforeReplay } from '../operate/actions/preview-warnings.ts'
+export { beforeDiscard, beforeReplay, orderDoubt } from '../operate/actions/preview-warnings.ts'
+export { compareTables, keepsNothing } from '../operate/inspect/short-retention.ts'
 export { concludeKey, keyLimitsAt, severityOfStop, splitLastError } from '../operate/why/key-conclusion.ts'
-export { repairPauseReason } from '../postgres/schema/vocabulary.ts'
+export { mayWaitAtBroker, repairPauseReason } from '../postgres/schema/vocabulary.ts'

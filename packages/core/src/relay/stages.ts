@@ -225,6 +225,7 @@ function stateOf(
   const parts = { settings, samples, publisher, link, breakers, rates, budget, waiting, lines, inFlight, uncounted }
   return {
     ...withTrouble(relayState(parts, now), trouble, now),
+    idleMs: link.idleMs(now),
     ...(demand?.isSparse === true && { takesSlotsOnDemand: true }),
   }
 }

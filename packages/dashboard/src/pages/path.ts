@@ -2,7 +2,7 @@ import { pathVerdict, type PlaceReading, type Verdict, type VerdictCause, vocabu
 import { plural } from '@inorder/core/wording'
 import { given, type Html, html, type Part } from '../html.ts'
 import type { PageParts } from '../layout.ts'
-import type { Look } from '../look.ts'
+import { knownRates, type Look } from '../look.ts'
 import type { Place } from '../place.ts'
 import { figure } from '../words.ts'
 import { countedStates } from './events.ts'
@@ -46,9 +46,11 @@ function stationCard({ place, value: look }: Station): Html {
   const { outbox, relay, published } = vocabularyOf({ schema: place.source.schema, isInbox })
   const open = countedStates.flatMap((state) => (counts[state].count === 0 ? [] : `${figure(counts[state])} ${state}`))
   const perMinute = Math.round([...timeline.perMinute.values()].reduce((total, each) => total + each, 0))
+  const rate = `${perMinute.toLocaleString('en')} ${published} a minute`
+  const rates = { all: rate, some: `at least ${rate}`, none: `${published} events are not kept` }
   return placeCard(title, verdict.level, [
     open.join(', ') || `No event waits in the ${outbox}`,
-    `${plural(relays.length, relay)}, ${perMinute.toLocaleString('en')} ${published} a minute`,
+    `${plural(relays.length, relay)}, ${rates[knownRates(look)]}`,
   ])
 }
 

@@ -1,6 +1,7 @@
 import { span } from '../../kit/wording.ts'
 import type { Rule } from '../../postgres/retention/retention.ts'
 import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
+import { shortRetentionOf } from '../inspect/short-retention.ts'
 import type { DiskFacts } from './disk.sql.ts'
 import { type DiskEstimate, estimateDisk } from './estimate-disk.ts'
 import { advice, type Fix, type Found } from './finding.ts'
@@ -15,7 +16,9 @@ export function judgeDisk(facts: DiskFacts, rules: readonly Rule[], terms: Vocab
   const { tableBytes, observedMs } = facts
   const present = `The events of the ${terms.outbox} take ${size(tableBytes)} now.`
   if (observedMs < leastObservedMs) {
-    const what = `${present} An estimate of their growth needs an hour of ${terms.published} events.`
+    const short = shortRetentionOf(rules, terms)
+    const staysSmall = short?.isOfEveryTopic === true && short.retainPublishedMs <= leastObservedMs
+    const what = `${present} ${staysSmall ? short.sentence : `An estimate of their growth needs an hour of ${terms.published} events.`}`
     return { severity: 'ok', what, evidence: { tableBytes, observedMs } }
   }
   const estimate = estimateDisk(facts, rules)

@@ -8,6 +8,8 @@ import { decideVerdict, type Verdict } from './verdict.ts'
 import { citusStateStatement, readCitusState } from '../../postgres/migrations/citus-state.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { queryFacts } from '../inspect/event-facts.sql.ts'
+import { readRetention } from '../inspect/known-retentions.ts'
+import { shortRetentionOf } from '../inspect/short-retention.ts'
 import type { RelayFacts } from '../inspect/list-relays.sql.ts'
 import type { BlockedKeys } from '../inspect/stopped-lanes.sql.ts'
 import { databaseNameStatement, type TableLock, tableLockStatement } from '../inspect/verdict-facts.sql.ts'
@@ -69,14 +71,20 @@ async function read(session: SqlSession, names: Names, options: CountsOptions): 
     keys: listedKeys,
   })
   const citus = readCitusState((await session.run(citusStateStatement(names, terms.isInbox ? 'inbox' : 'outbox'))).rows)
+  const shortRetention = shortRetentionOf((await readRetention(session, names)).rules, terms)
   const { nowMs, counted, skipped, blocked, relays } = facts
   // A sighted topic is listed with the age of its oldest event.
   const rows = [...counted.rows, ...sightedRows(facts).map((row) => ({ ...row, count: 0 }))]
   return {
     atMs: nowMs,
     isInbox: terms.isInbox,
-    verdict: decideVerdict({ ...facts, citus }),
-    counts: summarize({ ...counted, rows }, await estimatePublished(session, names, terms, options), skipped),
+    verdict: decideVerdict({ ...facts, citus, shortRetention }),
+    counts: summarize(
+      { ...counted, rows },
+      await estimatePublished(session, names, terms, options),
+      skipped,
+      shortRetention,
+    ),
     blocked,
     relays,
     ...(terms.isInbox && { atBroker: messagesAtBroker(relays) ?? null }),

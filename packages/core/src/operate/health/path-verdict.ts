@@ -1,4 +1,5 @@
 import { inlineCommand, mapCommands, withLabel } from '../../kit/printed-command.ts'
+import { keepsNothing, withoutVerify } from '../inspect/short-retention.ts'
 import type { PlaceError, PlaceReading, WatchedPlace } from '../path-places.ts'
 import type { Overview } from './overview.ts'
 import { toCheckConsumers, toFindMissing } from './phrases.ts'
@@ -30,11 +31,17 @@ export interface PathVerdict {
   readonly problems: readonly PathProblem[]
 }
 
-type JudgedPlace = PlaceReading<Pick<Overview, 'verdict' | 'atMs'>>
+type JudgedPlace = PlaceReading<Pick<Overview, 'verdict' | 'atMs'> & Partial<Pick<Overview, 'counts'>>>
 
 /** Joins the overviews that `readPlaces` has read into one verdict. Pure. */
 export function pathVerdict(readings: readonly JudgedPlace[]): PathVerdict {
-  const found = readings.flatMap(problemsAt)
+  const outboxes = readings.filter(({ place }) => place.consumer === null)
+  // An inbox gives its advice without knowing what the outbox keeps. The end of a pause needs no published events.
+  const canVerify = outboxes.length === 0 || !outboxes.every(({ value }) => keepsNothing(value?.counts?.shortRetention))
+  const usable = (advice: string): string => (canVerify ? advice : withoutVerify(advice))
+  const found = readings
+    .flatMap(problemsAt)
+    .map((problem) => (problem.cause === 'paused' ? problem : { ...problem, action: usable(problem.action) }))
   const problems = (['critical', 'warning', 'unknown'] as const).flatMap((level) =>
     found.filter(({ severity }) => severity === level),
   )
@@ -42,11 +49,11 @@ export function pathVerdict(readings: readonly JudgedPlace[]): PathVerdict {
   if (worst !== undefined) return { level: worst.severity, headline: worst.sentence, problems }
   const places = readings.map(({ place }) => place)
   const names = places.map(({ name }) => name).join(', ')
-  const isOneOutbox = places.filter(({ consumer }) => consumer === null).length === 1
   return {
     level: 'well',
-    headline: isOneOutbox ? 'Nothing is stuck in the outbox or in a consumer.' : `Nothing is stuck in: ${names}.`,
-    action: proofAdvice(places),
+    headline:
+      outboxes.length === 1 ? 'Nothing is stuck in the outbox or in a consumer.' : `Nothing is stuck in: ${names}.`,
+    action: usable(proofAdvice(places)),
     problems,
   }
 }

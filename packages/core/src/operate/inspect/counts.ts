@@ -20,6 +20,8 @@ import {
   readEstimated,
 } from './count-events.sql.ts'
 import { queryFacts } from './event-facts.sql.ts'
+import { readRetention } from './known-retentions.ts'
+import { type ShortRetention, shortRetentionOf } from './short-retention.ts'
 import { type SkippedKind, skippedKindsStatement } from './verdict-facts.sql.ts'
 import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
 import { readVocabulary } from '../schemas.ts'
@@ -70,6 +72,8 @@ export interface StateCounts {
 export interface Counts extends StateCounts {
   /** Topics that have events, by name. With `more` above, some may be missing. */
   readonly topics: readonly (StateCounts & { readonly topic: string })[]
+  /** It is present if the published events of a topic are kept for under a day. */
+  readonly shortRetention?: ShortRetention
 }
 
 export const countsTable: TableOf<CountsOptions> = {
@@ -83,10 +87,12 @@ export async function counts(parts: OperatorParts, options: CountsOptions): Prom
   const [{ names }, { limit }] = [parts, fillDefaults(options, countsTable)]
   return withReading(parts, options, async (session) => {
     const terms = await readVocabulary(session, names)
+    const shortRetention = shortRetentionOf((await readRetention(session, names)).rules, terms)
     return summarize(
       readCounted((await session.run(countEventsStatement(names, terms)(limit))).rows),
       await estimatePublished(session, names, terms, options),
       terms.isInbox ? await queryFacts<SkippedKind>(session, skippedKindsStatement(names, limit)) : undefined,
+      shortRetention,
     )
   })
 }
@@ -108,6 +114,7 @@ export function summarize(
   { rows, more, oldestMs }: CountedEvents,
   published: Estimated,
   skipped?: readonly SkippedKind[],
+  shortRetention?: ShortRetention,
 ): Counts {
   const statesOf = (topic: string | undefined): StateCounts => {
     const mine = rows.filter((row) => topic === undefined || row.topic === topic)
@@ -147,5 +154,6 @@ export function summarize(
     ...statesOf(undefined),
     oldestPendingAgeMs: oldestMs,
     topics: topics.map((topic) => ({ topic, ...statesOf(topic) })),
+    ...(shortRetention && { shortRetention }),
   }
 }

@@ -1,7 +1,10 @@
 import type { SqlSession } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { clockStatement, readClock } from '../reading.sql.ts'
 import { queryFacts } from './event-facts.sql.ts'
 import { expiredInInboxStatement, expiredInOutboxStatement, recordsPurgesStatement } from './expired.sql.ts'
+import { readRetention } from './known-retentions.ts'
+import { keepsNothing, type ShortRetention, shortRetentionOf } from './short-retention.ts'
 
 interface AskedHistory {
   readonly isInbox: boolean
@@ -9,8 +12,32 @@ interface AskedHistory {
   readonly topic?: string | undefined
 }
 
+/** What the table may lack of the events since a time. */
+export interface Deletions {
+  /** It is undefined if the table has all of them. */
+  readonly sentence: string | undefined
+  /** Whether the rows show signs of a purge. */
+  readonly hasExpired: boolean
+  /** It is present if the asked period is longer than a short retention. */
+  readonly short: ShortRetention | undefined
+}
+
+export async function readDeletions(
+  session: SqlSession,
+  names: Names,
+  asked: AskedHistory,
+  isOfTopics = (topic: string): boolean => topic === (asked.topic ?? topic),
+): Promise<Deletions> {
+  const expired = await expiredSentence(session, names, asked)
+  const found = shortRetentionOf((await readRetention(session, names)).rules, asked, isOfTopics)
+  const askedMs = readClock((await session.run(clockStatement)).rows).getTime() - (asked.from?.getTime() ?? -Infinity)
+  const short = askedMs < (found?.retainPublishedMs ?? Infinity) ? undefined : found
+  const sentence = [short?.sentence, !keepsNothing(short) && expired].filter(Boolean).join(' ')
+  return { sentence: sentence || undefined, hasExpired: expired !== undefined, short }
+}
+
 /** Says that a part of the events since `from` has expired, or may have. Returns undefined if the table still has all of them. */
-export async function expiredSentence(
+async function expiredSentence(
   session: SqlSession,
   names: Names,
   { isInbox, from, topic }: AskedHistory,

@@ -1,4 +1,6 @@
 import type { AuditEntry } from '../actions/audit.sql.ts'
+import { readRetention } from '../inspect/known-retentions.ts'
+import { withReading } from '../reading.ts'
 import { clockStatement, readClock } from '../reading.sql.ts'
 import type { AllInboxes, ComparedInbox } from '../verify/all-inboxes.ts'
 import { sentRows } from '../verify/deliveries.sql.ts'
@@ -70,8 +72,13 @@ export async function repairFromOutbox(
     isSelected: (sent: CandidateEvent) => all.isCompared(sent) && sent.at >= fromMicros,
   }
   const overtaken = new OvertakenEvents()
+  const { keptMs } = await withReading(outbox, outbox, (session) => readRetention(session, outbox.names))
+  // A requeue or a replay lets an event stay in the outbox for longer than the later events of its key.
+  const hasOutlivedOthers = ({ topic, key, isRequeued, createdAt }: CandidateEvent): boolean =>
+    key !== null && isRequeued && createdAt <= beganAt - 1000 * keptMs(topic)
   const targets: RepairTarget[] = []
-  for (const inbox of all.inboxes) targets.push(await openTarget(outbox, inbox, { ...rules, overtaken }, run))
+  for (const inbox of all.inboxes)
+    targets.push(await openTarget(outbox, inbox, { ...rules, overtaken, hasOutlivedOthers }, run))
   const firstShare = run.onlyInOrder ? 0.5 : 0
   if (run.onlyInOrder) await findOvertaken(extent, run, overtaken, (share) => onPage(share * firstShare))
   const keptFrom = new Map<string, number>()
@@ -124,10 +131,16 @@ interface RepairTarget {
   readonly finish: () => Promise<void>
 }
 
+interface OrderEvidence {
+  readonly overtaken: OvertakenEvents
+  /** Whether the outbox may have deleted later events of the key, so that it cannot show whether this event was overtaken. */
+  readonly hasOutlivedOthers: (sent: CandidateEvent) => boolean
+}
+
 async function openTarget(
   outbox: ShardEnd,
   comparison: ComparedInbox,
-  { overtaken, ...rules }: SelectionRules & { readonly overtaken: OvertakenEvents },
+  { overtaken, hasOutlivedOthers, ...rules }: SelectionRules & OrderEvidence,
   { layout, totals, givenUp, entry, dryRun, onlyInOrder, seeksOtherInbox, statementTimeoutMs, signal }: RepairRun,
 ): Promise<RepairTarget> {
   const { end: inbox } = comparison
@@ -149,8 +162,10 @@ async function openTarget(
   }
 
   function leavesOut(sent: CandidateEvent): boolean {
-    if (!overtaken.has(sent)) return false
-    if (!givesUp('late', sent)) totals.addLeftOut(sent)
+    if (overtaken.has(sent)) {
+      if (!givesUp('late', sent)) totals.addLeftOut(sent)
+    } else if (onlyInOrder && hasOutlivedOthers(sent)) totals.unproved += 1
+    else return false
     return true
   }
 

@@ -148,6 +148,11 @@ export interface RepairReport {
   readonly overtaken: number
   /** The missing events that `onlyInOrder` has left out, and that were not given up. It is absent without that option. */
   readonly leftOut?: number
+  /**
+   * More missing events that `onlyInOrder` has left out, because their order is not known. They were requeued or replayed, and are
+   * older than the retention, so the outbox may have deleted later events of their keys. It is absent without such events.
+   */
+  readonly unproved?: number
   /** A `publishedFrom` with which `verifyConsumer` leaves out those events too, in ms since 1970. It is absent without such events. */
   readonly afterLeftOutMs?: number
   /** The events that `giveUp` has recorded as discarded. This field and the next are absent without that option. */

@@ -7,6 +7,7 @@ import type { RepairPlan } from './repair-plan.ts'
 export class RepairTotals {
   copied = 0
   requeued = 0
+  unproved = 0
   readonly #counts = { compared: 0, overtaken: 0, history: 0, afterGap: 0 }
   readonly #notCopied: Partial<Record<NotCopied, number>> = {}
   readonly #kinds: RepairedKind[] = []
@@ -20,9 +21,13 @@ export class RepairTotals {
     this.#lastLeftOutAt = Math.max(this.#lastLeftOutAt, at)
   }
 
-  leftOut(): Pick<RepairReport, 'leftOut' | 'afterLeftOutMs'> {
-    const leftOut = this.#leftOut
-    return { leftOut, ...(leftOut > 0 && { afterLeftOutMs: Math.floor(this.#lastLeftOutAt / 1000) + 1 }) }
+  leftOut(): Pick<RepairReport, 'leftOut' | 'afterLeftOutMs' | 'unproved'> {
+    const [leftOut, { unproved }] = [this.#leftOut, this]
+    return {
+      leftOut,
+      ...(unproved > 0 && { unproved }),
+      ...(leftOut > 0 && { afterLeftOutMs: Math.floor(this.#lastLeftOutAt / 1000) + 1 }),
+    }
   }
 
   addTopics(all: readonly EventKind[], compared: readonly EventKind[]): void {

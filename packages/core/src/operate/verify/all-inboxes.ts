@@ -1,6 +1,7 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import { named } from '../../kit/wording.ts'
-import { expiredSentence } from '../inspect/expired.ts'
+import { type Deletions, readDeletions } from '../inspect/expired.ts'
+import { keepsNothing, type ShortRetention } from '../inspect/short-retention.ts'
 import { withReading } from '../reading.ts'
 import {
   type Comparison,
@@ -23,7 +24,14 @@ export interface AllInboxes extends Pick<Comparison, 'isOfTopics' | 'isCompared'
   readonly inboxes: readonly ComparedInbox[]
   readonly judge: (page: readonly SentRow[], dueAt?: number) => Promise<JointDelivery[]>
   /** Says what a comparison of the events since `from` could not see. Call it after `isCompared` has seen those events. */
-  readonly unseen: (from?: Date) => Promise<{ unseen: string[]; expired: ShardEnd[] }>
+  readonly unseen: (from?: Date) => Promise<Unseen>
+}
+
+interface Unseen {
+  readonly unseen: string[]
+  readonly expired: ShardEnd[]
+  /** The shortest retention of an outbox, if it is short and does not cover the compared period. */
+  readonly short: ShortRetention | undefined
 }
 
 export async function openAllInboxes(
@@ -35,9 +43,10 @@ export async function openAllInboxes(
   for (const end of ends.inboxes) inboxes.push({ ...(await openComparison(end, filter, options)), end })
   const judges = inboxes.map(judgeOf)
   const unseenTypes = new Set(filter.types)
+  const isOfTopics: AllInboxes['isOfTopics'] = (kind) => inboxes.some((inbox) => inbox.isOfTopics(kind))
   return {
     inboxes,
-    isOfTopics: (kind) => inboxes.some(({ isOfTopics }) => isOfTopics(kind)),
+    isOfTopics,
     isCompared(kind) {
       if (kind.type !== null) unseenTypes.delete(kind.type)
       return inboxes.some(({ isCompared }) => isCompared(kind))
@@ -48,10 +57,14 @@ export async function openAllInboxes(
       return page.map((_, index) => joinDeliveries(answers.map((answer) => answer[index] as JudgedDelivery)))
     },
     async unseen(from) {
-      const expired = await expiredOutboxes(ends.outboxes, from)
+      const deleted = await deletionsOf(ends.outboxes, from, (topic) => isOfTopics({ topic, type: null }))
+      const [short] = deleted
+        .flatMap((each) => each.short ?? [])
+        .sort((a, b) => a.retainPublishedMs - b.retainPublishedMs)
       const unseen = [
-        ...[...expired].map(([end, sentence]) =>
-          about(end, `${sentence} Deleted events cannot be compared or repaired.`),
+        ...deleted.map(
+          ({ end, sentence }) =>
+            sentence !== undefined && about(end, `${sentence} Deleted events cannot be compared or repaired.`),
         ),
         ...inboxes.map(
           ({ end, history }) =>
@@ -61,27 +74,35 @@ export async function openAllInboxes(
               'The inbox has no record of its handlers, so an absent event counts as missing only if an older event of its type was handled.',
             ),
         ),
-        unseenTypes.size > 0 && `No event of ${named('type', [...unseenTypes])} was found. Check the spelling.`,
+        unseenTypes.size > 0 &&
+          !keepsNothing(short) &&
+          `No event of ${named('type', [...unseenTypes])} was found. Check the spelling.`,
         ends.outboxes.length > 1 && 'The order of a key is known only within each outbox.',
       ]
-      return { unseen: unseen.filter((sentence) => sentence !== false), expired: [...expired.keys()] }
+      return {
+        unseen: unseen.filter((sentence) => sentence !== false),
+        expired: deleted.flatMap(({ end, hasExpired }) => (hasExpired ? end : [])),
+        short,
+      }
     },
   }
 }
 
-/** Finds the outboxes that may have deleted events since `from`, each with the sentence that says so. */
-export async function expiredOutboxes(
+/** Finds out for each outbox what it may have deleted since `from`. */
+export async function deletionsOf(
   outboxes: readonly ShardEnd[],
   from: Date | undefined,
-): Promise<Map<ShardEnd, string>> {
-  const expired = new Map<ShardEnd, string>()
+  isOfTopics?: (topic: string) => boolean,
+): Promise<(Deletions & { readonly end: ShardEnd })[]> {
+  const found = []
   for (const end of outboxes) {
-    const sentence = await withReading(end, end, (session) =>
-      expiredSentence(session, end.names, { isInbox: false, from }),
-    )
-    if (sentence !== undefined) expired.set(end, sentence)
+    const asked = { isInbox: false, from }
+    found.push({
+      end,
+      ...(await withReading(end, end, (session) => readDeletions(session, end.names, asked, isOfTopics))),
+    })
   }
-  return expired
+  return found
 }
 
 const about = ({ label }: ShardEnd, sentence: string): string =>

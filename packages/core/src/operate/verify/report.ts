@@ -1,4 +1,5 @@
 import type { EventKind } from '../../contract/handler-set.ts'
+import type { ShortRetention } from '../inspect/short-retention.ts'
 import type { VerdictProblem } from '../health/problem.ts'
 
 /**
@@ -125,6 +126,8 @@ export interface DeliveryReport {
   readonly unknownRange?: { readonly fromMs: number; readonly types: readonly string[] } | null
   /** Whether the outbox may have deleted events of the compared period, whose loss can then no longer be noticed. */
   readonly hasExpired?: boolean
+  /** It is present if the outbox keeps a compared topic for under a day, unless `publishedFrom` lies within that time. The report is then not complete. */
+  readonly shortRetention?: ShortRetention
   /** Sentences for people about what the comparison could not see. */
   readonly unseen?: readonly string[]
   /** Events that only the inbox has, and that cannot have expired. They come from another outbox, or this outbox lost them in a restore. */

@@ -27,6 +27,8 @@ import {
   readProofStart,
 } from './list-published.sql.ts'
 import { dateRule } from '../filter.ts'
+import { readDeletions } from '../inspect/expired.ts'
+import type { ShortRetention } from '../inspect/short-retention.ts'
 import { createOrderProof, type KeyProof, type OrderProof, type ProofTotals } from './order-proof.ts'
 import { readVocabulary } from '../schemas.ts'
 import { type OperatorParts, type OperatorSession, withSession } from '../session.ts'
@@ -62,6 +64,8 @@ export interface VerifyReport extends ProofTotals {
   readonly ok: boolean
   /** Keys that have gaps, swapped events or duplicates, the worst first. */
   readonly problems: readonly KeyProof[]
+  /** It is present if the outbox keeps a compared topic for under a day, unless `publishedFrom` lies within that time. */
+  readonly shortRetention?: ShortRetention
 }
 
 export const verifyTable: TableOf<Omit<VerifyOptions, 'onProgress'> & { onProgress?: unknown }> = {
@@ -101,8 +105,16 @@ export async function verify(
       await readOutbox(session, parts, proof, start.at, watched)
       await decideInversions(session, parts, proof)
       const totals = proof.totals()
+      const isOfTopics = (topic: string): boolean => options.topics?.includes(topic) ?? true
+      const { short } = await readDeletions(
+        session,
+        parts.names,
+        { isInbox: false, from: options.publishedFrom },
+        isOfTopics,
+      )
       return {
         ...totals,
+        ...(short && { shortRetention: short }),
         ok: totals.gaps === 0 && totals.outOfOrder === 0,
         problems: proof.problems(fillDefaults(options, verifyTable).maxProblems),
       }

@@ -6,6 +6,7 @@ import { guardKysely, kyselyQuery } from './guard-kysely.ts'
 import { guardedSession, refuseSwallowed } from './guarded-session.ts'
 import {
   connectKnex,
+  isKnexEnding,
   knexDriver,
   knexSession,
   type KnexTransaction,
@@ -65,6 +66,8 @@ export function fromMikroOrm<E extends Omit<MikroOrmEntityManager, 'getKnex'>>(
   em: E,
 ): SqlClient<Omit<MikroOrmEntityManager, 'getKnex'>, E, E> {
   const own = internalsOf(em)
+  /** Version 7 shows its pool only asynchronously, so this is the pool of the latest connection. */
+  let usedPool: PgPool | undefined
   return {
     name: 'mikro-orm',
     db: em,
@@ -83,7 +86,12 @@ export function fromMikroOrm<E extends Omit<MikroOrmEntityManager, 'getKnex'>>(
       if (transactionOf(db) !== undefined) await internalsOf(db).flush()
       return libraryTransaction(beginner(db, 'transactional'), { calls, work, guard, check, driver })
     },
-    connect: async () => (own.getKnex === undefined ? connectPg(await poolOf(em)) : connectKnex(own.getKnex())),
+    async connect() {
+      if (own.getKnex !== undefined) return connectKnex(own.getKnex())
+      usedPool = await poolOf(em)
+      return connectPg(usedPool)
+    },
+    isEnding: () => (own.getKnex === undefined ? usedPool?.ending === true : isKnexEnding(own.getKnex())),
   }
 }
 

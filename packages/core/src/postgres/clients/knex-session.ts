@@ -60,13 +60,18 @@ async function runKnex(trx: KnexTransaction, { text, values }: Statement): Promi
 }
 
 interface KnexPool {
-  readonly pool?: { readonly max?: number }
+  readonly pool?: { readonly max?: number; readonly destroyed?: boolean }
   acquireConnection(): Promise<PgConnection & { end(): Promise<void> }>
   releaseConnection(connection: object): Promise<unknown>
 }
 
 export function knexSessions({ client }: { readonly client: unknown }): number {
   return (client as KnexPool).pool?.max ?? Infinity
+}
+
+/** The pool is marked as destroyed at once, and then waits for the connections that are in use. */
+export function isKnexEnding({ client }: { readonly client: unknown }): boolean {
+  return (client as KnexPool).pool?.destroyed === true
 }
 
 /** A connection of Knex's pool. After `close` the pool opens another one when needed. */

@@ -32,9 +32,13 @@ export function givenATransaction(maker: string, wanted: string): OutboxError {
 export function notInTransaction({ open, db }: Calls, cause?: unknown): OutboxError {
   const isOfLibrary = cause !== undefined && sqlState(cause) === undefined
   const why = isOfLibrary ? 'it has ended, or has lost its connection' : 'it was never begun, or has ended'
+  // The object of an unknown library can have a method of the same name, which then refuses Inorder's statement.
+  const otherLibrary = isOfLibrary
+    ? ' If you have passed an open transaction of another library, such as Slonik, follow "Another library" on page 6 of the manual.'
+    : ''
   return new OutboxError(
     'NOT_IN_TRANSACTION',
-    `There is no open transaction: ${why}. So this could not commit together with the business rows. Await every call before your handler or your transaction returns. To begin a transaction, use ${open}, or outbox.transaction(${db}, (tx) => ...).`,
+    `There is no open transaction: ${why}. So this could not commit together with the business rows. Await every call before your handler or your transaction returns. To begin a transaction, use ${open}, or outbox.transaction(${db}, (tx) => ...).${otherLibrary}`,
     cause === undefined ? {} : { cause },
   )
 }

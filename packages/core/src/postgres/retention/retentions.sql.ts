@@ -34,6 +34,18 @@ export function wishAccessStatement(names: Names): Statement {
   }
 }
 
+/**
+ * Works like `wishAccessStatement` for a tool that must answer for every role and every schema format. It answers whether the role
+ * may read the wishes of live relays, whether it may read the stored wishes, and whether any may be stored. Locks: those of a read.
+ */
+export function visibleWishesStatement(names: Names): Statement {
+  const may = (table: string): string => `has_table_privilege(to_regclass(${table}::text), 'select')`
+  return {
+    text: `select ${may('$1')} and ${may('$2')}, ${may('$3')}, pg_relation_size(to_regclass($3::text)) > 0`,
+    values: [names.table('relays'), names.table('group_topics'), names.table('retentions')],
+  }
+}
+
 export function readWishAccess([row]: readonly Row[]): WishAccess {
   return { mayStore: row?.[0] === '1', readable: row?.[1] === '1' ? 'all' : 'live' }
 }

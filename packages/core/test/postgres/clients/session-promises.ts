@@ -44,6 +44,25 @@ export function sessionPromises(open: OpenLibrary, { sessions }: Features): void
     await outbox.close()
   })
 
+  it.skipIf(sessions === 'lent')('say that the pool is closing while a relay uses it', async () => {
+    const library = await open(shop.url, 10)
+    const { changed, until } = createWatch()
+    const lines: string[] = []
+    const log = (line: string): void => {
+      lines.push(line)
+      changed()
+    }
+    const outbox = createOutbox({ client: library.client, logger: { warn: log, error: log } })
+    await outbox.relay({ publisher: testPublisher((run) => ({ acknowledged: run.length })) }).start()
+    const closed = library.close()
+    try {
+      await until(() => lines.find((line) => line.includes('Call outbox.close() first')))
+    } finally {
+      await outbox.close()
+      await closed
+    }
+  })
+
   it('keep ids and epochs above 2^53 exact in the polls and heartbeats of a running relay', async () => {
     const outbox = createOutbox({ client: shop.library.client, schema: 'large_ids' })
     await outbox.migrate()

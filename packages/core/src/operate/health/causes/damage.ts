@@ -36,5 +36,5 @@ export function whyDamage(report: EventFacts, terms: Vocabulary): Omit<WhyAnswer
 
 /** `verify` gives the later steps, because they depend on what it finds. */
 function afterDamage(terms: Vocabulary): string {
-  return `Compare the inbox with the outbox, to find out which events are missing: ${inlineCommand(terms, 'verify')}.`
+  return `To find out which events are missing, run ${inlineCommand(terms, 'verify')}.`
 }

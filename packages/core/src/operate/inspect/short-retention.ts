@@ -1,0 +1,49 @@
+import { named, span } from '../../kit/wording.ts'
+import type { Rule } from '../../postgres/retention/retention.ts'
+import type { FoundSchema } from '../../postgres/schema/vocabulary.ts'
+
+/** A retention of under a day. Figures and comparisons that count published events lack the events that were deleted. */
+export interface ShortRetention {
+  /** The shortest retention of a topic, in ms. */
+  readonly retainPublishedMs: number
+  /** False if other topics are kept for longer. */
+  readonly isOfEveryTopic: boolean
+  /** Says the same for people. */
+  readonly sentence: string
+}
+
+/** A daily `verify` sees every event only if the events are kept for this long. */
+const dayMs = 86_400_000
+
+/** Returns the shortest retention among the topics that `isAsked` accepts, if it is under a day. Pure. */
+export function shortRetentionOf(
+  rules: readonly Pick<Rule, 'topic' | 'retainMs'>[],
+  { isInbox }: Pick<FoundSchema, 'isInbox'>,
+  isAsked: (topic: string) => boolean = () => true,
+): ShortRetention | undefined {
+  const asked = rules.filter(({ topic }) => topic === null || isAsked(topic))
+  const retainPublishedMs = Math.min(...asked.map(({ retainMs }) => retainMs))
+  if (retainPublishedMs >= dayMs) return undefined
+  const isOfEveryTopic = rules.every(({ retainMs }) => retainMs === retainPublishedMs)
+  const shortest = asked.filter(({ retainMs }) => retainMs === retainPublishedMs).map(({ topic }) => topic)
+  const others = isOfEveryTopic ? '' : ' of some topics'
+  const topics = shortest.every((topic) => topic !== null) ? ` of ${named('topic', shortest)}` : others
+  const events = `${isInbox ? 'handled' : 'published'} events${topics}`
+  const kept = retainPublishedMs === 0 ? `no ${events}` : `${events} for only ${span(retainPublishedMs)}`
+  return { retainPublishedMs, isOfEveryTopic, sentence: `This ${isInbox ? 'inbox' : 'outbox'} keeps ${kept}.` }
+}
+
+export const keepsNothing = (short: ShortRetention | undefined): boolean =>
+  short?.retainPublishedMs === 0 && short.isOfEveryTopic
+
+/** What takes the place of `verify` and `repair` if the outbox keeps nothing. It continues a sentence. */
+export const compareTables =
+  "compare the consumer's tables with the producer's tables, because the outbox keeps no published events"
+
+/** Replaces each step of an advice that runs `verify`. */
+export function withoutVerify(advice: string): string {
+  return advice.replaceAll(
+    /run `(inorder )?verify[^`]*`( with --consumer NAME=URL| for each consumer)?/g,
+    compareTables,
+  )
+}
