@@ -70,13 +70,18 @@ describe.skipIf(!available('redis', { own: true }))('a busy outbox with a retent
     await billing.started({ receiver: redisStreamsReceiver({ url, stream: 'orders' }) })
     const stop = new AbortController()
     const writing = (async () => {
-      for (let count = 0; !stop.signal.aborted; count++, await sleep(20))
+      for (let count = 0; !stop.signal.aborted; count++) {
+        await sleep(20)
         await outbox.transaction((tx) =>
           outbox.enqueue(tx, { topic: 'orders', key: `order-${count % 5}`, type: 'placed', payload: count }),
         )
+      }
     })()
     cleanUps.unshift(() => (stop.abort(), writing))
-    await vi.waitUntil(async () => (await answerOf('status PATH')).includes('\nhealthy'), { timeout: 30_000, interval: 1000 })
+    await vi.waitUntil(async () => (await answerOf('status PATH')).includes('\nhealthy'), {
+      timeout: 30_000,
+      interval: 1000,
+    })
   }, 60_000)
   afterAll(async () => {
     for (const cleanUp of cleanUps) await cleanUp()
@@ -91,7 +96,11 @@ describe.skipIf(!available('redis', { own: true }))('a busy outbox with a retent
     // These two commands run until Ctrl-C.
     const lastWords = { top: /oldest/, tail: /enqueued|not shown/ }[args[0] ?? '']
     const onText = (text: string): unknown => lastWords?.test(text) === true && interrupt.abort(new Error('Ctrl-C'))
-    const { stdout, stderr } = await inorder(['--url', shop.url, ...args.filter((word) => word !== 'PATH')], { env, interrupt, onText })
+    const { stdout, stderr } = await inorder(['--url', shop.url, ...args.filter((word) => word !== 'PATH')], {
+      env,
+      interrupt,
+      onText,
+    })
     return stdout + stderr
   }
 
@@ -115,7 +124,7 @@ describe.skipIf(!available('redis', { own: true }))('a busy outbox with a retent
     expect(reading.filter((name) => !commands.some(([line]) => `${line} `.startsWith(`${name} `)))).toEqual([])
   })
 
-  it.each(commands)('gets a true answer and usable advice from %s', async (line, says) => {
+  it.for(commands)('gets a true answer and usable advice from %s', async ([line, says]) => {
     expectTruth(await answerOf(line), says)
   })
 

@@ -146,7 +146,7 @@ async function besideConsumer(
   const byPlainCode: Delivery[] = []
   const receiver = open.use(plainClientAt(address, port))
   const stopped = new AbortController()
-  open.defer(() => stopped.abort())
+  open.defer(() => Promise.resolve().then(() => stopped.abort()))
   async function keepReceiving(): Promise<void> {
     while (!stopped.signal.aborted)
       await receiver

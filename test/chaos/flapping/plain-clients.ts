@@ -60,7 +60,7 @@ function redis(url: string): PlainClient {
         lastId = entryId
       }
     },
-    [Symbol.asyncDispose]: () => Promise.resolve(client.disconnect()),
+    [Symbol.asyncDispose]: () => Promise.resolve().then(() => client.disconnect()),
   }
 }
 
@@ -76,7 +76,7 @@ function kafka(port: number): PlainClient {
     },
     async receive(onMessage) {
       await consumer.subscribe({ topic: plainDestination, fromBeginning: true })
-      await consumer.run({ eachMessage: ({ message }) => Promise.resolve(onMessage(String(message.value))) })
+      await consumer.run({ eachMessage: ({ message }) => Promise.resolve(String(message.value)).then(onMessage) })
       // The consumer of kafkajs reconnects by itself.
       if (!closed.signal.aborted) await once(closed.signal, 'abort')
     },
@@ -136,7 +136,7 @@ function sqs(endpoint: string): PlainClient {
       const Entries = Messages.map(({ MessageId, ReceiptHandle }) => ({ Id: MessageId, ReceiptHandle }))
       if (Entries.length > 0) await client.deleteMessageBatch({ QueueUrl, Entries })
     },
-    [Symbol.asyncDispose]: () => Promise.resolve(client.destroy()),
+    [Symbol.asyncDispose]: () => Promise.resolve().then(() => client.destroy()),
   }
 }
 

@@ -297,8 +297,8 @@ export class Engine {
   }
 
   #noteHealth({ key: { lane } }: Batch, { acknowledged, failure }: Outcome, now: number): void {
-    const { trouble, lease } = this.stages
-    if (acknowledged > 0) trouble?.note({ kind: 'success' }, now)
+    const { trouble, successes, lease } = this.stages
+    if (acknowledged > 0) successes.note({ kind: 'success' }, now)
     else if (failure !== undefined) trouble?.note({ kind: 'failure', failure, lane }, now)
     if (trouble?.wantsHeartbeat === true) lease.hurry()
   }
@@ -337,10 +337,9 @@ export class Engine {
 
   #judgementOf({ key, destination }: Batch): Judgement {
     const acknowledgedNow = this.stages.scheduler.acknowledgedBy(destination)
-    const isSilent = this.stages.scheduler.isSilent(destination)
     // Without a spread, which took 2 % of the relay's CPU time.
     const { policy, random, longestPauseMs } = this.stages.retryRules
-    return { policy, random, longestPauseMs, nowMs: performance.now(), before: key.unknown, acknowledgedNow, isSilent }
+    return { policy, random, longestPauseMs, nowMs: performance.now(), before: key.unknown, acknowledgedNow }
   }
 
   #quiet(): Promise<void> {

@@ -68,6 +68,8 @@ export interface Stages {
   readonly lease: Lease
   /** The relays of `relayMany` have none, because they stop when they are idle, and would then forget that they are aside. */
   readonly trouble: TroubleAlarm | undefined
+  /** Every relay notes its successes here, because its heartbeat reports the latest. */
+  readonly successes: Pick<TroubleAlarm, 'note' | 'idleMs'>
   readonly suspects: Suspects
   readonly reader: Reader
   readonly scheduler: Scheduler
@@ -114,7 +116,8 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   const timeoutMs = settings.publishTimeoutMs + settings.publishGraceMs
   const link = new PublisherLink({ publisher, timeoutMs, emit, onReady: events.onChange })
   const purger = createPurger({ ...common, settings, session: sessions.load })
-  const trouble = options.demand === undefined ? new TroubleAlarm(common) : undefined
+  const successes = new TroubleAlarm(common)
+  const trouble = options.demand === undefined ? successes : undefined
   const emitAndNote = trouble === undefined ? emit : watchSessions(sessions, trouble, emit)
   const slowness = new Slowness(emit)
   sessions.settle.onAnswer = (ms) => slowness.note('commit', ms, performance.now())
@@ -130,7 +133,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     purger,
     inFlight: scheduler.inFlight,
     state: () => ({
-      ...stateOf(options, { scheduler, link, trouble }),
+      ...stateOf(options, { scheduler, link, trouble, successes }),
       pool: reportPool(options.client),
       slow: slowness.report(performance.now(), sessions.settle.sentAt),
     }),
@@ -179,6 +182,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     checkSchema,
     slots,
     lease,
+    successes,
     trouble,
     suspects,
     reader,
@@ -210,7 +214,7 @@ function watchSessions(sessions: Sessions, trouble: TroubleAlarm, emit: StageOpt
 /** What a heartbeat stores. The outage of a destination that no event waits for ends here, because no probe ever would end it. */
 function stateOf(
   { names, settings, budget, demand, emit }: StageOptions,
-  { scheduler, link, trouble }: Pick<Stages, 'scheduler' | 'link' | 'trouble'>,
+  { scheduler, link, trouble, successes }: Pick<Stages, 'scheduler' | 'link' | 'trouble' | 'successes'>,
 ): RelayState {
   const { keys, breakers, rates, inFlight } = scheduler
   const now = performance.now()
@@ -225,7 +229,7 @@ function stateOf(
   const parts = { settings, samples, publisher, link, breakers, rates, budget, waiting, lines, inFlight, uncounted }
   return {
     ...withTrouble(relayState(parts, now), trouble, now),
-    idleMs: link.idleMs(now),
+    idleMs: successes.idleMs(now),
     ...(demand?.isSparse === true && { takesSlotsOnDemand: true }),
   }
 }

@@ -67,29 +67,40 @@ describe('an outage whose failures open no breaker', () => {
     },
   )
 
-  it('counts no attempt for an event that has missed the time between two outages', async () => {
-    const secondOutage = gate()
-    let isDown = false
+  it('counts no attempt for the early tries that single successes in a continuing outage bring about', async () => {
+    const tries = new Map<string, number>()
+    await using fixture = await outboxFixture(({ key }, number) => {
+      tries.set(key ?? '', number)
+      return key === 'lucky' ? undefined : inOutage(number)
+    })
+    const relay = await fixture.polling({ ...longPauses, maxAttempts: 1 })
+    await fixture.enqueue({ key: 'waiting', payload: 'waiting' })
+    await expect.poll(() => [tries.get('waiting'), relay.health().eventsInFlight]).toEqual([2, 0])
+    await fixture.enqueue({ key: 'lucky', payload: 'lucky' })
+    await expect.poll(() => [tries.get('waiting'), relay.health().eventsInFlight]).toEqual([3, 0])
+    await fixture.enqueue({ key: 'lucky', payload: 'lucky again' })
+    await expect.poll(() => fixture.states()).toEqual({ published: 2, pending: 1 })
+    await fixture.polled()
+    expect(tries.get('waiting')).toBe(3)
+  })
+
+  it('counts the attempt of a slow bad event although other events fail twice during its call', async () => {
+    const answer = gate()
     const tries = new Map<string, number>()
     await using fixture = await outboxFixture(async ({ key }, number) => {
       tries.set(key ?? '', number)
-      if (key === 'unlucky' && number <= 2) return number === 1 ? inOutage(1) : secondOutage.opened.then(() => reset)
-      return isDown ? inOutage(number) : undefined
+      if (key === 'slow' && number === 2) await answer.opened
+      return key === 'good' ? undefined : inOutage(number)
     })
     const relay = await fixture.polling({ ...longPauses, maxAttempts: 1, publishTimeoutMs: 60_000 })
-    await fixture.enqueue({ key: 'unlucky', payload: 'unlucky' })
-    await expect.poll(() => tries.get('unlucky')).toBe(2)
-    await fixture.enqueue({ key: 'between', payload: 'between' })
+    await fixture.enqueue({ key: 'slow', payload: 'slow' })
+    await expect.poll(() => tries.get('slow')).toBe(2)
+    await fixture.enqueue({ key: 'good', payload: 'good' })
     await expect.poll(() => fixture.states()).toMatchObject({ published: 1 })
-    isDown = true
-    await fixture.enqueue({ key: 'witness', payload: 'witness' })
-    await expect.poll(() => [tries.get('witness'), relay.health().eventsInFlight]).toEqual([2, 1])
-    secondOutage.open()
-    await expect.poll(() => relay.health().eventsInFlight).toBe(0)
-    expect(await fixture.states()).toEqual({ published: 1, pending: 2 })
-    isDown = false
-    await fixture.enqueue({ key: 'new', payload: 'new' })
-    await expect.poll(() => fixture.states()).toEqual({ published: 4 })
+    await fixture.enqueue({ key: 'other', payload: 'other' })
+    await expect.poll(() => [tries.get('other'), relay.health().eventsInFlight]).toEqual([2, 1])
+    answer.open()
+    await expect.poll(() => fixture.states()).toEqual({ published: 1, pending: 1, failed: 1 })
   })
 
   it('is not assumed for events that are themselves bad, which still use up their attempts', async () => {

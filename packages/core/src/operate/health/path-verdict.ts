@@ -31,7 +31,9 @@ export interface PathVerdict {
   readonly problems: readonly PathProblem[]
 }
 
-type JudgedPlace = PlaceReading<Pick<Overview, 'verdict' | 'atMs'> & Partial<Pick<Overview, 'counts'>>>
+type JudgedPlace = PlaceReading<
+  Pick<Overview, 'verdict' | 'atMs'> & { readonly counts?: Pick<Overview['counts'], 'shortRetention'> }
+>
 
 /** Joins the overviews that `readPlaces` has read into one verdict. Pure. */
 export function pathVerdict(readings: readonly JudgedPlace[]): PathVerdict {

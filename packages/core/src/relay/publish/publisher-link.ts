@@ -44,7 +44,6 @@ export class PublisherLink {
   readonly #closing = new AbortController()
   #connectingSince = performance.now()
   #hangsSince: number | undefined
-  #acknowledgedAt: number | undefined
 
   constructor(options: PublisherLinkOptions) {
     this.#options = options
@@ -58,13 +57,7 @@ export class PublisherLink {
     return this.state === 'ready' ? undefined : (this.#hangsSince ?? this.#connectingSince)
   }
 
-  /** Returns the time since an event was last acknowledged, or null if none has been. */
-  idleMs(now: number): number | null {
-    return this.#acknowledgedAt === undefined ? null : Math.round(now - this.#acknowledgedAt)
-  }
-
   acknowledged(): void {
-    this.#acknowledgedAt = performance.now()
     if (this.state === 'ready') this.#hangsSince = undefined
   }
 

@@ -26,6 +26,8 @@ export interface UnknownTries {
   readonly cause: unknown
   /** How many events the destination had acknowledged when the last attempt ended. */
   readonly acknowledgedThen: number
+  /** When its pause ends. The end of an outage can bring about a try before that time. */
+  readonly dueAt?: number
   /** The last attempt timed out. */
   readonly timedOut?: boolean | undefined
   /** The last attempt was counted after all, so operators find it in the table. */
@@ -54,8 +56,6 @@ export interface Judgement extends JudgingRules {
   readonly before: UnknownTries | undefined
   /** How many events the destination has acknowledged to this relay so far. */
   readonly acknowledgedNow: number
-  /** Another outage has begun since the destination's last acknowledgement, which therefore proves nothing about this try. */
-  readonly isSilent?: boolean
 }
 
 export function judgingRulesOf(settings: RelaySettings): JudgingRules {
@@ -84,14 +84,16 @@ export function decideBatch(batch: readonly EventRow[], outcome: Outcome, judgem
   if (failure.kind === 'unavailable') return { entries }
   if (failure.kind === 'unknown' || failure.kind === 'transient') {
     const known = judgement.before?.eventId === stopped.eventId ? judgement.before : undefined
+    // An early try is an extra one. If it counted, rare successes in an outage would use up the attempts of all waiting events.
+    const earlyByMs = (known?.dueAt ?? 0) - judgement.nowMs
+    if (known !== undefined && earlyByMs > 0) return { entries, pauseMs: waitMs(failure, earlyByMs), unknown: known }
     // A first attempt cannot show whether the destination has an outage. Later ones count once it acknowledged another
-    // event and has not fallen silent since, or answered while this one timed out.
+    // event, or answered while this one timed out.
     const counts =
       failure.kind === 'unknown' &&
       failure.passing !== true &&
       known !== undefined &&
-      ((judgement.acknowledgedNow > known.acknowledgedThen && judgement.isSilent !== true) ||
-        outcome.isEventAtFault === true)
+      (judgement.acknowledgedNow > known.acknowledgedThen || outcome.isEventAtFault === true)
     if (!counts) {
       const unknown = { ...oneMoreTry(stopped, failure.cause, judgement), timedOut: failure.timedOut }
       const ownMs = Math.min(

@@ -104,7 +104,7 @@ export function overlapPromises(open: OpenLibrary, { savepoints }: Features): vo
     expect(await takePayloads(shop)).toEqual(['waited'])
   })
 
-  it.each(['with', 'without'])(
+  it.each(['with', 'without', 'with two outboxes that do not use'])(
     '%s serializeWrites, no call succeeds as the duplicate of a row that a refused call takes back',
     async (way) => {
       const outbox = way === 'with' ? serialized : shop.outbox
@@ -113,16 +113,16 @@ export function overlapPromises(open: OpenLibrary, { savepoints }: Features): vo
         EventInput,
       ]
       await shop.outbox.transaction(shop.library.db, (tx) => shop.outbox.enqueue(tx, { ...taken, payload: 'other' }))
-      let isEnqueued = false
+      const expected: unknown[] = ['other']
       await shop.library.begin(async (tx) => {
         const [refusal, second] = await Promise.allSettled([
           outbox.enqueue(tx, [fresh, taken]),
-          outbox.enqueue(tx, fresh),
+          (way.includes('two') ? createOutbox({ client: shop.library.client }) : outbox).enqueue(tx, fresh),
         ])
         expect(refusal).toMatchObject({ reason: { code: 'EVENT_ID_CONFLICT' } })
-        isEnqueued = second.status === 'fulfilled'
+        if (second.status === 'fulfilled') expected.push(1)
       })
-      expect(await takePayloads(shop)).toEqual(isEnqueued ? ['other', 1] : ['other'])
+      expect(await takePayloads(shop)).toEqual(expected)
     },
   )
 
