@@ -14,9 +14,9 @@ export const production: Benchmark = {
   name: 'production',
   about: 'rate, latency and cost with a network, telemetry, an ORM and a pooler, compared with hand-written code',
   seconds: 5,
-  parts: ({ seconds }) => [
+  parts: (options) => [
     ...setups.flatMap((setup) =>
-      loadsOf(seconds).flatMap(({ name, size = smallSize }) => namesAtSize(`${setup} ${name}`, size)),
+      loadsOf(options).flatMap(({ name, size = smallSize }) => namesAtSize(`${setup} ${name}`, size)),
     ),
     'relay',
     ...sizes.flatMap((size) => namesAtSize('drain', size)),
@@ -26,7 +26,7 @@ export const production: Benchmark = {
     const [all, broken]: [Series[], string[]] = [[], []]
     const environment: Record<string, string> = {}
     for (const setup of setups) {
-      const loads = loadsOf(context.seconds).filter(({ name, size = smallSize }) =>
+      const loads = loadsOf(context).filter(({ name, size = smallSize }) =>
         wantedAtSize(context.only, `${setup} ${name}`, size),
       )
       if (loads.length === 0) continue

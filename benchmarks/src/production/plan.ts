@@ -33,13 +33,22 @@ const waitingLoads = ['waiting', 'three types', 'uneven'] as const
 const allLoads = ['burst', 'light', 'steady', 'backlog', 'one key', ...waitingLoads] as const
 export type LoadName = (typeof allLoads)[number]
 
+interface Duration {
+  readonly seconds: number
+  readonly repetitions: number
+}
+
+/** All rounds together have at least this many events. One stall delays some 15 events, and so decides the 99th percentile of 1,500. */
+const eventsForPercentile = 6000
+
 /** The backlogs come last, because their events take the ids that the outbox would assign next. */
-export function loadsOf(seconds: number): (Load & { readonly name: LoadName })[] {
+export function loadsOf({ seconds, repetitions }: Duration): (Load & { readonly name: LoadName })[] {
+  const eventsAt = (rate: number): number => Math.max(rate * seconds, Math.ceil(eventsForPercentile / repetitions))
   const largeSizes = sizes.filter((size) => size !== smallSize)
   return [
     { name: 'burst', arrival: 'burst', events: warmUp.events, keys: 1000 },
-    { name: 'light', arrival: 'light', events: perSecond.light * seconds, keys: 1000 },
-    { name: 'steady', arrival: 'steady', events: perSecond.steady * seconds, keys: 1000 },
+    { name: 'light', arrival: 'light', events: eventsAt(perSecond.light), keys: 1000 },
+    { name: 'steady', arrival: 'steady', events: eventsAt(perSecond.steady), keys: 1000 },
     ...largeSizes.map((size) => ({ name: 'burst', arrival: 'burst', events: 500, keys: 500, size }) as const),
     { name: 'backlog', arrival: 'backlog', events: 2000, keys: 1000 },
     { name: 'one key', arrival: 'backlog', events: 200, keys: 1 },

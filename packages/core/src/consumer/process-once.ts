@@ -159,7 +159,7 @@ export function createInbox<Tx, Db, Given extends Tx = Tx>(options: InboxOptions
       const statement = purgeInboxStatement(names)({ consumer, retentionMs, limit: purgeBatch })
       let purged = 0
       try {
-        await withConnection(client, { timeoutMs: purgeTimeoutMs, signal }, async (connection) => {
+        await withConnection(client, { timeoutMs: purgeTimeoutMs, signal, givesBack: true }, async (connection) => {
           for (let deleted = purgeBatch; deleted >= purgeBatch; purged += deleted) {
             // In a transaction, so that the server does not commit a batch that the signal has interrupted.
             const { rows } = await inTransaction(connection, {}, async () => {

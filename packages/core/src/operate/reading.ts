@@ -33,7 +33,7 @@ export async function withReading<T>(
 ): Promise<T> {
   const { statementTimeoutMs } = fillDefaults(given, readingTable)
   try {
-    const options = { timeoutMs: statementTimeoutMs + answerMs, afterOutage: lookAgain }
+    const options = { timeoutMs: statementTimeoutMs + answerMs, afterOutage: lookAgain, givesBack: true } as const
     return await withConnection(client, options, (connection) =>
       inTransaction(connection, { readOnly: true, statementTimeoutMs }, () =>
         work(explainingSchema(connection, names)),

@@ -61,24 +61,37 @@ export async function openConnection(client: SqlConnector, options: ConnectionOp
     ended: opened.ended,
     run: (statement, ms = timeoutMs, option) => inTime('statement', () => opened.run(statement), ms, option),
     close: () => close(opened),
-    ...(opened.release && { release: async () => opened.release?.().catch(() => undefined) }),
+    ...(opened.release && {
+      release: async () => void (await within(opened.release?.(), answerMs).catch(() => undefined)),
+    }),
   }
 }
 
+interface UseOptions extends ConnectionOptions {
+  /**
+   * Whether the connection goes back to its pool if `work` resolves. Set it for work that recurs, because otherwise the application must
+   * replace a warm connection each time. Such work must end its transactions, and change no setting beyond them.
+   */
+  readonly givesBack?: true
+}
+
 /**
- * Runs `work` on a new connection, and closes it afterwards. It prepares no statement, because a pooler in transaction mode may
+ * Runs `work` on a connection of the client, and closes it afterwards. It prepares no statement, because a pooler in transaction mode may
  * lend it a server session that lacks the statement, or that has it from another client.
  */
 export async function withConnection<T>(
   client: SqlConnector,
-  options: ConnectionOptions,
+  options: UseOptions,
   work: (connection: Connection) => Promise<T>,
 ): Promise<T> {
   const connection = await openConnection(client, options)
+  let isReusable = false
   try {
-    return await work({ ...connection, run: ({ name: _, ...unnamed }, ms) => connection.run(unnamed, ms) })
+    const result = await work({ ...connection, run: ({ name: _, ...unnamed }, ms) => connection.run(unnamed, ms) })
+    isReusable = options.givesBack === true
+    return result
   } finally {
-    await connection.close()
+    await (isReusable && connection.release ? connection.release() : connection.close())
   }
 }
 

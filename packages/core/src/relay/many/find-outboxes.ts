@@ -42,6 +42,8 @@ export async function findOutboxes(options: FindOutboxesOptions): Promise<Listed
 
 async function list(client: SqlConnector, patterns: readonly string[]): Promise<string[]> {
   const statement = listSchemasStatement(patterns)
-  const { rows } = await withConnection(client, { timeoutMs }, (connection) => connection.run(statement))
+  const { rows } = await withConnection(client, { timeoutMs, givesBack: true }, (connection) =>
+    connection.run(statement),
+  )
   return readListedSchemas(rows).flatMap(({ schema, isInbox }) => (isInbox ? [] : schema))
 }

@@ -111,7 +111,9 @@ describe('enqueue is refused', () => {
 
 it('names the section of the manual if it gets the transaction of a library that it does not know', async () => {
   // This is a stand-in for a transaction of Slonik, whose method `query` refuses everything but its own tagged templates.
-  const foreign = { query: () => Promise.reject(new TypeError('Query must be constructed using `sql` tagged template')) }
+  const foreign = {
+    query: () => Promise.reject(new TypeError('Query must be constructed using `sql` tagged template')),
+  }
   await expect(app.outbox.enqueue(foreign, event)).rejects.toMatchObject({
     code: 'NOT_IN_TRANSACTION',
     message: expect.stringContaining('follow "Another library"') as string,

@@ -68,3 +68,46 @@ describe('the polls of a relay', () => {
     expect(Math.max(...delays.slice(3))).toBeLessThanOrEqual(10)
   })
 })
+
+/** Plays one second in which each round takes `roundMs`, and returns when the rounds began. */
+function playRounds(roundMs: number, wakesAt: (now: number) => boolean, options = {}, maxMs = 200): number[] {
+  const rhythm = createPollRhythm(10, maxMs, options)
+  const beginnings: number[] = []
+  let endsAt = -1
+  for (let now = 0; now < 1000; now++) {
+    if (wakesAt(now)) rhythm.announced([1], now)
+    if (now === endsAt) rhythm.ended(now)
+    if (now < endsAt || now < rhythm.nextAt(endsAt, now)) continue
+    rhythm.began(now)
+    beginnings.push(now)
+    endsAt = now + roundMs
+  }
+  return beginnings
+}
+
+const lastGapOf = (beginnings: readonly number[]): number => (beginnings.at(-1) ?? NaN) - (beginnings.at(-2) ?? NaN)
+
+describe('while wake-ups keep coming, the polls of a relay', () => {
+  it.each([
+    [1, 10],
+    [2, 10],
+    [5, 20],
+    [8, 32],
+    [25, 40],
+  ])('whose rounds take %i ms begin %i ms apart', (roundMs, gapMs) => {
+    expect(lastGapOf(playRounds(roundMs, () => true))).toBe(gapMs)
+  })
+
+  it('follow each other without a pause with lowLatency, however slow the rounds are', () => {
+    expect(lastGapOf(playRounds(8, () => true, { lowLatency: true }))).toBe(8)
+  })
+
+  it('never wait for longer than pollMaxMs', () => {
+    expect(lastGapOf(playRounds(8, () => true, {}, 15))).toBe(8 + 15)
+  })
+
+  it('begin at once again after a quiet time, although the rounds are slow', () => {
+    const beginnings = playRounds(8, (now) => now < 500 || now >= 650)
+    expect(beginnings.filter((at) => at >= 650).slice(0, 3)).toEqual([650, 658, 666])
+  })
+})
