@@ -70,10 +70,14 @@ export const overtakenLine = (consumer: string, overtaken: number): string =>
 
 /** Says what the repair does to the order, and what it leaves out. */
 function previewLines(consumer: string, report: RepairReport, from: Date | undefined): string[] {
-  const { copied, kinds, overtaken, history, afterGap, requeued, notCopied, otherTopics, unseen } = report
+  const { copied, kinds, overtaken, history, afterGap, requeued, notCopied, otherTopics, unseen, unproved = 0 } = report
+  const isInOrder = report.leftOut !== undefined
   return [
+    unproved > 0 &&
+      `Order: it is not known whether ${events(unproved)} can still take effect in order, because later events of their keys may have been deleted after their retention. ${isInOrder ? 'They are not copied. Check those keys in your tables, and repair without --only-in-order to copy them.' : '--only-in-order leaves such events out.'}`,
     copied > 0 &&
       overtaken === 0 &&
+      (isInOrder || unproved === 0) &&
       `Order: ${consumer} has so far handled no event that comes after one of these copies.`,
     overtaken > 0 &&
       `${overtakenLine(consumer, overtaken)} A handler that stores the latest state would overwrite newer data. --only-in-order leaves such events out.`,

@@ -87,6 +87,8 @@ it('proves no order for a role that may not read the stored retention while no r
   const ended = await inorder(['--url', url.href, 'requeue', '--all', '--only-in-order', '--dry-run', '--json'])
   expect(objects(ended)).toMatchObject([{ matched: 0, leftOut: 1 }])
   expect((await inorder(['--url', url.href, 'status'])).code).toBe(0)
+  await shop.pool.query(`revoke all on outbox.holds from ${url.username}`)
+  expect((await inorder(['--url', url.href, 'events', '--key', 'nobody'])).code).toBe(0)
 })
 
 it('reads beyond 20,000 rows for --keep-order, and says elsewhere that the order is not known', async () => {
@@ -110,12 +112,16 @@ it('lets repair --only-in-order leave out a requeued event whose successors may 
   const { shop, billing, replica, send, deliver } = await bothEnds()
   await send('b1')
   await send('a1', { requeues: '1', created_at: ago('8 days') })
+  await send('a2')
   await send('c1', { requeues: '1' })
   await deliver('b1')
   const repair = ['repair', '--consumer', `billing=${billing.url}`, '--published-from', '2020-01-01', '--yes']
-  expect((await shop.cli(...repair, '--only-in-order')).stdout).toContain('1 event whose order is not known')
+  expect((await shop.cli(...repair, '--only-in-order')).stdout).toContain('not known whether 2 events can still')
   await replica.drain()
   expect(await billing.effects()).toEqual(['b1', 'c1'])
+  expect((await shop.cli(...repair)).stdout).not.toContain('has so far handled no event')
+  await replica.drain()
+  expect(await billing.effects()).toEqual(['b1', 'c1', 'a1', 'a2'])
 })
 
 describe.each(['a relay', 'relayMany'])('health with a retention of 0 and an old backlog of %s', (kind) => {
@@ -165,6 +171,15 @@ it('verify is complete if only a topic that the consumer does not read has a sho
   await deliver('a1')
   expect(objects(await verify('--json'))).toMatchObject([{ ok: true, isComplete: true }])
   expect((await shop.cli('status')).stdout).toContain('This outbox keeps no published events of the topic clicks.')
+})
+
+it('verify is complete if the topic of the consumer is kept for longer than all other topics', async () => {
+  const { shop, send, deliver, verify } = await bothEnds()
+  await retain(shop, { retainPublishedMs: 0 })
+  await shop.pool.query(`insert into outbox.retentions (relay_group, topic, retain_ms) values ('own', 'orders', 1e9)`)
+  await send('a1')
+  await deliver('a1')
+  expect(objects(await verify('--json'))).toMatchObject([{ ok: true, isComplete: true }])
 })
 
 it('allows that an event which was not found waits at the broker', async () => {

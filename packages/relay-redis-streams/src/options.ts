@@ -139,6 +139,9 @@ function waitOf({ waitReplicas, waitAof }: Partial<RedisStreamsOptions>): Wait |
   return waitReplicas === undefined ? undefined : { option: 'waitReplicas', ...waitReplicas }
 }
 
+/** Ten years. No timer runs for this time, and it must cover the age of a backup. */
+const age = numberOption({ min: 1, max: 315_360_000_000 })
+
 export const duration: OptionRule = numberOption({ min: 1, max: longestTimerMs })
 
 /** At most the number of slots in a cluster. */
@@ -153,7 +156,7 @@ export const redisPublisherTable: TableOf<RedisStreamsOptions> = {
     check(value) {
       const wrong = partsOf(
         value,
-        'olderThanMs' in Object(value) ? { olderThanMs: duration } : { maxLength: duration, approximate: flagOption() },
+        'olderThanMs' in Object(value) ? { olderThanMs: age } : { maxLength: duration, approximate: flagOption() },
         ['approximate'],
       )
       return wrong === undefined ? undefined : `must be { maxLength, approximate? } or { olderThanMs }: ${wrong}`

@@ -297,8 +297,8 @@ export class Engine {
   }
 
   #noteHealth({ key: { lane } }: Batch, { acknowledged, failure }: Outcome, now: number): void {
-    const { trouble, successes, lease } = this.stages
-    if (acknowledged > 0) successes.note({ kind: 'success' }, now)
+    const { trouble, lease } = this.stages
+    if (acknowledged > 0) trouble?.note({ kind: 'success' }, now)
     else if (failure !== undefined) trouble?.note({ kind: 'failure', failure, lane }, now)
     if (trouble?.wantsHeartbeat === true) lease.hurry()
   }

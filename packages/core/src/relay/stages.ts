@@ -68,8 +68,6 @@ export interface Stages {
   readonly lease: Lease
   /** The relays of `relayMany` have none, because they stop when they are idle, and would then forget that they are aside. */
   readonly trouble: TroubleAlarm | undefined
-  /** Every relay notes its successes here, because its heartbeat reports the latest. */
-  readonly successes: Pick<TroubleAlarm, 'note' | 'idleMs'>
   readonly suspects: Suspects
   readonly reader: Reader
   readonly scheduler: Scheduler
@@ -116,8 +114,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   const timeoutMs = settings.publishTimeoutMs + settings.publishGraceMs
   const link = new PublisherLink({ publisher, timeoutMs, emit, onReady: events.onChange })
   const purger = createPurger({ ...common, settings, session: sessions.load })
-  const successes = new TroubleAlarm(common)
-  const trouble = options.demand === undefined ? successes : undefined
+  const trouble = options.demand === undefined ? new TroubleAlarm(common) : undefined
   const emitAndNote = trouble === undefined ? emit : watchSessions(sessions, trouble, emit)
   const slowness = new Slowness(emit)
   sessions.settle.onAnswer = (ms) => slowness.note('commit', ms, performance.now())
@@ -133,7 +130,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     purger,
     inFlight: scheduler.inFlight,
     state: () => ({
-      ...stateOf(options, { scheduler, link, trouble, successes }),
+      ...stateOf(options, { scheduler, link, trouble }),
       pool: reportPool(options.client),
       slow: slowness.report(performance.now(), sessions.settle.sentAt),
     }),
@@ -182,7 +179,6 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     checkSchema,
     slots,
     lease,
-    successes,
     trouble,
     suspects,
     reader,
@@ -214,7 +210,7 @@ function watchSessions(sessions: Sessions, trouble: TroubleAlarm, emit: StageOpt
 /** What a heartbeat stores. The outage of a destination that no event waits for ends here, because no probe ever would end it. */
 function stateOf(
   { names, settings, budget, demand, emit }: StageOptions,
-  { scheduler, link, trouble, successes }: Pick<Stages, 'scheduler' | 'link' | 'trouble' | 'successes'>,
+  { scheduler, link, trouble }: Pick<Stages, 'scheduler' | 'link' | 'trouble'>,
 ): RelayState {
   const { keys, breakers, rates, inFlight } = scheduler
   const now = performance.now()
@@ -229,7 +225,7 @@ function stateOf(
   const parts = { settings, samples, publisher, link, breakers, rates, budget, waiting, lines, inFlight, uncounted }
   return {
     ...withTrouble(relayState(parts, now), trouble, now),
-    idleMs: successes.idleMs(now),
+    lastSuccessAgoMs: link.acknowledgedAt === undefined ? null : Math.round(now - link.acknowledgedAt),
     ...(demand?.isSparse === true && { takesSlotsOnDemand: true }),
   }
 }

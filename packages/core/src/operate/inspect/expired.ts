@@ -22,14 +22,16 @@ export interface Deletions {
   readonly short: ShortRetention | undefined
 }
 
+/** `topicsOf` gets the topics that have their own retention, and returns the asked topics. An empty list stands for all topics. */
 export async function readDeletions(
   session: SqlSession,
   names: Names,
   asked: AskedHistory,
-  isOfTopics = (topic: string): boolean => topic === (asked.topic ?? topic),
+  topicsOf: (ruled: readonly string[]) => readonly string[] = () => (asked.topic === undefined ? [] : [asked.topic]),
 ): Promise<Deletions> {
   const expired = await expiredSentence(session, names, asked)
-  const found = shortRetentionOf((await readRetention(session, names)).rules, asked, isOfTopics)
+  const { rules } = await readRetention(session, names)
+  const found = shortRetentionOf(rules, asked, topicsOf(rules.flatMap(({ topic }) => topic ?? [])))
   const askedMs = readClock((await session.run(clockStatement)).rows).getTime() - (asked.from?.getTime() ?? -Infinity)
   const short = askedMs < (found?.retainPublishedMs ?? Infinity) ? undefined : found
   const sentence = [short?.sentence, !keepsNothing(short) && expired].filter(Boolean).join(' ')

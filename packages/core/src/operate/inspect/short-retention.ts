@@ -15,13 +15,16 @@ export interface ShortRetention {
 /** A daily `verify` sees every event only if the events are kept for this long. */
 const dayMs = 86_400_000
 
-/** Returns the shortest retention among the topics that `isAsked` accepts, if it is under a day. Pure. */
+/** Returns the shortest retention among the given topics, or among all topics, if it is under a day. Pure. */
 export function shortRetentionOf(
   rules: readonly Pick<Rule, 'topic' | 'retainMs'>[],
   { isInbox }: Pick<FoundSchema, 'isInbox'>,
-  isAsked: (topic: string) => boolean = () => true,
+  askedTopics: readonly string[] = [],
 ): ShortRetention | undefined {
-  const asked = rules.filter(({ topic }) => topic === null || isAsked(topic))
+  const ruleOf = (wanted: string | null): (typeof rules)[number] | undefined =>
+    rules.find(({ topic }) => topic === wanted)
+  const applying = new Set(askedTopics.map((topic) => ruleOf(topic) ?? ruleOf(null)))
+  const asked = rules.filter((rule) => askedTopics.length === 0 || applying.has(rule))
   const retainPublishedMs = Math.min(...asked.map(({ retainMs }) => retainMs))
   if (retainPublishedMs >= dayMs) return undefined
   const isOfEveryTopic = rules.every(({ retainMs }) => retainMs === retainPublishedMs)

@@ -147,6 +147,7 @@ async function openTarget(
   const held = new HeldEvents(readHeldKeys(await askEnd(inbox, heldKeysStatement(inbox.names))))
   const plan = new RepairPlan({ ...rules, held, leavesOut, givesUp: (sent) => givesUp('unknown', sent) })
   const [toGiveUp, givenUpTopics] = [[] as CandidateEvent[], new Set<string>()]
+  const unprovedKeys = new Set<string>()
   const leftOut = seeksOtherInbox ? new LeftOutInbox(layout, inbox.label) : undefined
   const changes = new InboxChanges(outbox, { ...inbox, statementTimeoutMs }, comparison, entry)
   // A handler that is running now has marked its event already, but the comparison will not see that before its commit.
@@ -164,9 +165,14 @@ async function openTarget(
   function leavesOut(sent: CandidateEvent): boolean {
     if (overtaken.has(sent)) {
       if (!givesUp('late', sent)) totals.addLeftOut(sent)
-    } else if (onlyInOrder && hasOutlivedOthers(sent)) totals.unproved += 1
-    else return false
-    return true
+      return true
+    }
+    // The later events of its key stay behind it, or their copies would overtake it.
+    const name = JSON.stringify([sent.topic, sent.key])
+    if (hasOutlivedOthers(sent)) unprovedKeys.add(name)
+    if (!unprovedKeys.has(name)) return false
+    totals.unproved += 1
+    return onlyInOrder
   }
 
   async function copy(copies: readonly PlannedCopy[]): Promise<void> {

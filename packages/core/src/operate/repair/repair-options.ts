@@ -149,8 +149,8 @@ export interface RepairReport {
   /** The missing events that `onlyInOrder` has left out, and that were not given up. It is absent without that option. */
   readonly leftOut?: number
   /**
-   * More missing events that `onlyInOrder` has left out, because their order is not known. They were requeued or replayed, and are
-   * older than the retention, so the outbox may have deleted later events of their keys. It is absent without such events.
+   * Missing events whose order is not known. The first of each key was requeued or replayed, and is older than the retention, so the outbox
+   * may have deleted later events of that key. `onlyInOrder` leaves these events out, in addition to `leftOut`. It is absent without such events.
    */
   readonly unproved?: number
   /** A `publishedFrom` with which `verifyConsumer` leaves out those events too, in ms since 1970. It is absent without such events. */

@@ -21,11 +21,10 @@ export class RepairTotals {
     this.#lastLeftOutAt = Math.max(this.#lastLeftOutAt, at)
   }
 
-  leftOut(): Pick<RepairReport, 'leftOut' | 'afterLeftOutMs' | 'unproved'> {
-    const [leftOut, { unproved }] = [this.#leftOut, this]
+  leftOut(): Pick<RepairReport, 'leftOut' | 'afterLeftOutMs'> {
+    const leftOut = this.#leftOut
     return {
       leftOut,
-      ...(unproved > 0 && { unproved }),
       ...(leftOut > 0 && { afterLeftOutMs: Math.floor(this.#lastLeftOutAt / 1000) + 1 }),
     }
   }
@@ -43,10 +42,11 @@ export class RepairTotals {
       this.#kinds.push(outbox === undefined || inbox === undefined ? kind : { ...kind, outbox, inbox })
   }
 
-  report(): ReturnType<RepairPlan['totals']> & Pick<RepairReport, 'copied' | 'requeued' | 'otherTopics'> {
+  report(): ReturnType<RepairPlan['totals']> & Pick<RepairReport, 'copied' | 'requeued' | 'otherTopics' | 'unproved'> {
     return {
       copied: this.copied,
       requeued: this.requeued,
+      ...(this.unproved > 0 && { unproved: this.unproved }),
       ...this.#counts,
       notCopied: this.#notCopied as RepairReport['notCopied'],
       kinds: this.#kinds,

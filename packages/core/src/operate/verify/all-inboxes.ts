@@ -1,5 +1,6 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import { named } from '../../kit/wording.ts'
+import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import { type Deletions, readDeletions } from '../inspect/expired.ts'
 import { keepsNothing, type ShortRetention } from '../inspect/short-retention.ts'
 import { withReading } from '../reading.ts'
@@ -42,6 +43,9 @@ export async function openAllInboxes(
   const inboxes: ComparedInbox[] = []
   for (const end of ends.inboxes) inboxes.push({ ...(await openComparison(end, filter, options)), end })
   const judges = inboxes.map(judgeOf)
+  const received = inboxes.flatMap(({ history }) =>
+    history.arrivals.filter((kind) => isEvent(kind)).map(({ topic }) => topic),
+  )
   const unseenTypes = new Set(filter.types)
   const isOfTopics: AllInboxes['isOfTopics'] = (kind) => inboxes.some((inbox) => inbox.isOfTopics(kind))
   return {
@@ -57,7 +61,9 @@ export async function openAllInboxes(
       return page.map((_, index) => joinDeliveries(answers.map((answer) => answer[index] as JudgedDelivery)))
     },
     async unseen(from) {
-      const deleted = await deletionsOf(ends.outboxes, from, (topic) => isOfTopics({ topic, type: null }))
+      const deleted = await deletionsOf(ends.outboxes, from, (ruled) =>
+        [...(filter.topics ?? []), ...received, ...ruled].filter((topic) => isOfTopics({ topic, type: null })),
+      )
       const [short] = deleted
         .flatMap((each) => each.short ?? [])
         .sort((a, b) => a.retainPublishedMs - b.retainPublishedMs)
@@ -92,14 +98,14 @@ export async function openAllInboxes(
 export async function deletionsOf(
   outboxes: readonly ShardEnd[],
   from: Date | undefined,
-  isOfTopics?: (topic: string) => boolean,
+  topicsOf?: Parameters<typeof readDeletions>[3],
 ): Promise<(Deletions & { readonly end: ShardEnd })[]> {
   const found = []
   for (const end of outboxes) {
     const asked = { isInbox: false, from }
     found.push({
       end,
-      ...(await withReading(end, end, (session) => readDeletions(session, end.names, asked, isOfTopics))),
+      ...(await withReading(end, end, (session) => readDeletions(session, end.names, asked, topicsOf))),
     })
   }
   return found

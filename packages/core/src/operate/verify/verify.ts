@@ -105,12 +105,11 @@ export async function verify(
       await readOutbox(session, parts, proof, start.at, watched)
       await decideInversions(session, parts, proof)
       const totals = proof.totals()
-      const isOfTopics = (topic: string): boolean => options.topics?.includes(topic) ?? true
       const { short } = await readDeletions(
         session,
         parts.names,
         { isInbox: false, from: options.publishedFrom },
-        isOfTopics,
+        () => options.topics ?? [],
       )
       return {
         ...totals,

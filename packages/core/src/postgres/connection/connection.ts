@@ -61,9 +61,7 @@ export async function openConnection(client: SqlConnector, options: ConnectionOp
     ended: opened.ended,
     run: (statement, ms = timeoutMs, option) => inTime('statement', () => opened.run(statement), ms, option),
     close: () => close(opened),
-    ...(opened.release && {
-      release: async () => void (await within(opened.release?.(), answerMs).catch(() => undefined)),
-    }),
+    ...(opened.release && { release: () => leave(opened.release?.()) }),
   }
 }
 
@@ -113,5 +111,9 @@ export function isSilence(error: unknown): boolean {
 }
 
 async function close(connection: SqlConnection): Promise<void> {
-  await within(connection.close(), answerMs).catch(() => undefined)
+  await leave(connection.close())
+}
+
+async function leave(leaving: Promise<void> | undefined): Promise<void> {
+  await within(leaving, answerMs).catch(() => undefined)
 }

@@ -39,6 +39,8 @@ export class PublisherLink {
   cause: unknown
   /** Rises with every successful connect. */
   generation = 0
+  /** When a publish call last acknowledged an event. */
+  acknowledgedAt: number | undefined
   readonly #options: PublisherLinkOptions
   readonly #users: Users
   readonly #closing = new AbortController()
@@ -58,6 +60,7 @@ export class PublisherLink {
   }
 
   acknowledged(): void {
+    this.acknowledgedAt = performance.now()
     if (this.state === 'ready') this.#hangsSince = undefined
   }
 
