@@ -43,6 +43,17 @@ test('check reports how many entries were trimmed before each group read them', 
   ])
 })
 
+test('trimming by age keeps entries for as long as a monthly backup needs them', async () => {
+  const dayMs = 86_400_000
+  const publisher = await connected({ trim: { olderThanMs: 35 * dayMs } })
+  const pipeline = redis.pipeline()
+  for (let id = 1; id <= 300; id++)
+    pipeline.xadd('orders', `${String(Date.now() - 30 * dayMs)}-${String(id)}`, 'a', 'b')
+  await pipeline.exec()
+  await publishUntilAcknowledged(publisher, run(5))
+  expect(await redis.xlen('orders')).toBe(305)
+})
+
 test('trimming by age removes entries that are old by the clock of the server, and keeps the rest', async () => {
   const publisher = await connected({ trim: { olderThanMs: 60_000 } })
   const pipeline = redis.pipeline()
