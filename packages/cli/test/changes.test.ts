@@ -51,7 +51,7 @@ describe('a command that changes events', () => {
     expect(rows).toEqual([{ id: '1' }, { id: '12' }])
   })
 
-  test('names the ids that do not exist, apart from events that it does not apply to', async () => {
+  test('names the ids that were not found, apart from events that it does not apply to', async () => {
     await insert(2, failed)
     await insert(1)
     expect((await cli('requeue', '1', '2', '--key', 'k1', '--dry-run')).stdout).toContain(
@@ -60,7 +60,7 @@ describe('a command that changes events', () => {
     const { code, stdout } = await cli('requeue', '1', '2', '3', '999', '--yes')
     expect([code, stdout.split('. Audit')[0]]).toEqual([
       1,
-      'requeue: 2 events changed; 1 event does not exist: 999; 1 event is in a state that it does not apply to',
+      'requeue: 2 events changed; 1 event was not found: 999; 1 event is in a state that it does not apply to',
     ])
   })
 
@@ -177,7 +177,7 @@ describe('a command that changes events', () => {
     await insert(2, failed)
     await insert(1, { key: `'k1'`, status: `'published'`, published_at: 'now()' })
     expect((await cli('requeue', '--all', '--only-in-order', '--yes')).stdout).toMatch(
-      /^requeue: 1 event changed; 1 event left out, because later events of their keys are published\./,
+      /^requeue: 1 event changed; 1 event left out, because later events of their keys are published, or may have been/,
     )
   })
 
@@ -278,6 +278,6 @@ test('event shows the headers of an event, or its payload byte for byte', async 
   expect((await cli('event', '#1', '--payload')).stdout).toBe('{}')
   expect(await cli('event', '9')).toMatchObject({
     code: 1,
-    stderr: expect.stringContaining('does not exist') as string,
+    stderr: expect.stringContaining('was not found') as string,
   })
 })

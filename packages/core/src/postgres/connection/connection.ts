@@ -1,6 +1,7 @@
 import { orAbort, within } from '../../kit/waits.ts'
 import type { RowSet, SqlConnection, SqlConnector, Statement } from '../../contract/sql-client.ts'
 import { type ErrorContext, explainConnection } from './connection-errors.ts'
+import { isWritableStatement } from './session.sql.ts'
 
 export interface ConnectionOptions extends Pick<ErrorContext, 'afterOutage'> {
   /** How long connecting and the answer to each statement may take, in ms. */
@@ -12,10 +13,20 @@ export interface ConnectionOptions extends Pick<ErrorContext, 'afterOutage'> {
 }
 
 /**
+ * Inorder's own connections have this method if their pool takes them back. After a call of it, `close` returns the connection to that
+ * pool. It takes the place of `release`, because a program that wraps our connections counts on a call of `close`.
+ */
+export const keepOnClose: unique symbol = Symbol('keepOnClose')
+
+export interface ReusableConnection extends SqlConnection {
+  [keepOnClose]?: () => void
+}
+
+/**
  * A connection on which every wait ends. A frozen server, or a network that went away, leaves a socket open and never
  * answers. After a missed deadline all statements fail immediately, and the owner must close the connection.
  */
-export interface Connection extends SqlConnection {
+export interface Connection extends ReusableConnection {
   /** `timeoutMs` replaces the deadline of the connection for this statement. Infinity: only the signal ends the wait. */
   run(statement: Statement, timeoutMs?: number, option?: string): Promise<RowSet>
   /** Never rejects. */
@@ -55,13 +66,15 @@ export async function openConnection(client: SqlConnector, options: ConnectionOp
     void opening?.then(close, () => undefined)
     throw error
   })
+  const keep = (opened as ReusableConnection)[keepOnClose]
   return {
+    ...(keep && { [keepOnClose]: keep }),
     ...(opened.processId !== undefined && { processId: opened.processId }),
     ...(opened.onNotification && { onNotification: opened.onNotification.bind(opened) }),
     ended: opened.ended,
     run: (statement, ms = timeoutMs, option) => inTime('statement', () => opened.run(statement), ms, option),
     close: () => close(opened),
-    ...(opened.release && { release: () => leave(opened.release?.()) }),
+    ...(opened.release && { release: async () => opened.release?.().catch(() => undefined) }),
   }
 }
 
@@ -83,14 +96,20 @@ export async function withConnection<T>(
   work: (connection: Connection) => Promise<T>,
 ): Promise<T> {
   const connection = await openConnection(client, options)
-  let isReusable = false
   try {
     const result = await work({ ...connection, run: ({ name: _, ...unnamed }, ms) => connection.run(unnamed, ms) })
-    isReusable = options.givesBack === true
+    const keep = options.givesBack && connection[keepOnClose]
+    if (keep && (await isWritable(connection))) keep()
     return result
   } finally {
-    await (isReusable && connection.release ? connection.release() : connection.close())
+    await connection.close()
   }
+}
+
+/** After a switchover, the old primary can stay up and read-only. A tool that only reads would then watch that server forever. */
+async function isWritable(connection: Connection): Promise<boolean> {
+  const answer = await connection.run(isWritableStatement, answerMs).catch(() => undefined)
+  return answer?.rows[0]?.[0] === 't'
 }
 
 class Silence extends Error {}
@@ -111,9 +130,5 @@ export function isSilence(error: unknown): boolean {
 }
 
 async function close(connection: SqlConnection): Promise<void> {
-  await leave(connection.close())
-}
-
-async function leave(leaving: Promise<void> | undefined): Promise<void> {
-  await within(leaving, answerMs).catch(() => undefined)
+  await within(connection.close(), answerMs).catch(() => undefined)
 }

@@ -131,3 +131,9 @@ export function readServerState(rows: readonly Row[]): ServerState {
  * the statement to the primary, and not to a standby that lags.
  */
 export const onPrimarySql = 'pg_is_in_recovery()'
+
+/** Answers whether a new transaction of this session may write. Run it outside a transaction. No parameters. Reads no table. Locks: none. */
+export const isWritableStatement: Statement = {
+  text: `select current_setting('transaction_read_only') = 'off'`,
+  values: [],
+}

@@ -41,3 +41,10 @@ it('a reading that fails closes its connection', async () => {
   await expect(readBacklog({ ...clientOf(pool), schema: 'absent' })).rejects.toMatchObject({ code: 'SCHEMA_MISSING' })
   expect(await sessionOf(pool)).not.toEqual(before)
 })
+
+it('a reading closes a read-only connection, which may belong to the old primary of a switchover', async () => {
+  const pool = await openPool()
+  await pool.query('set default_transaction_read_only = on')
+  await overview(clientOf(pool))
+  expect(pool.totalCount).toBe(0)
+})
