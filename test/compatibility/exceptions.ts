@@ -12,12 +12,42 @@ export const exceptions: readonly Exception[] = [
     release: '9b33c40a',
     guard: 'tests',
     names: [
-      'packages/core/test/relay/schedule/breaker.unit.test.ts: an unavailable destination > is probed less and less often, up to the longest pause',
+      'packages/cli/test/small-questions.test.ts: ten times the history costs at most twice the buffers > with the index that the doctor prints > for requeue --key broken --only-in-order --dry-run --json',
     ],
     kind: 'corrected wrong result',
     reason:
-      'With pauses that only doubled, an endpoint that came and went could miss every probe. The two limits of a pause still hold.',
+      'That failed event is older than the retention, so the outbox cannot show that no later event has overtaken it.',
   },
+  ...(
+    [
+      [
+        'changes',
+        'a command that changes events > names the ids that do not exist, apart from events that it does not apply to',
+        'names the ids that were not found, apart from events that it does not apply to',
+      ],
+      [
+        'changes',
+        'event shows the headers of an event, or its payload byte for byte',
+        'event shows the headers of an event, or its payload byte for byte',
+      ],
+      [
+        'cli',
+        'the output > of why is a state, what to do, and the event, with ids as text in JSON',
+        'of why is a state, what to do, and the event, with ids as text in JSON',
+      ],
+    ] as const
+  ).map(([name, released, title]): Exception => {
+    const file = `packages/cli/test/${name}.test.ts`
+    return {
+      release: '9b33c40a',
+      guard: 'tests',
+      names: [`${file}: ${released}`],
+      kind: 'wording',
+      reason:
+        'An event that "was not found" may exist at the broker, so the tools no longer say that it does not exist.',
+      checkedBy: { file, title },
+    }
+  }),
 ]
 
 export function exceptionsOf(commit: string, guard: Guard): Exception[] {

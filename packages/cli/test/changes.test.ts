@@ -177,7 +177,7 @@ describe('a command that changes events', () => {
     await insert(2, failed)
     await insert(1, { key: `'k1'`, status: `'published'`, published_at: 'now()' })
     expect((await cli('requeue', '--all', '--only-in-order', '--yes')).stdout).toMatch(
-      /^requeue: 1 event changed; 1 event left out, because later events of their keys are published, or may have been/,
+      /^requeue: 1 event changed; 1 event left out, because later events of their keys are published\./,
     )
   })
 

@@ -31,6 +31,7 @@ async function databaseWith(history: number): Promise<(typeof databases)[number]
       insert into ${schema}.events (event_id, topic, key, payload, status, created_at, ready_at, published_at)
       select lpad(to_hex(n), 32, '0')::uuid, 'orders', 'order-' || n, repeat('x', 300)::bytea, 'published', at, at, at
       from generate_series(1, ${history}) n, lateral (select timestamptz '${minutesAgo(0)}' - (${history} - n) * interval '3 s' as at) times;
+      update ${schema}.events set created_at = now() where key = 'broken';
       analyze ${schema}.events`)
   }
   await pool.query('create extension pg_stat_statements')

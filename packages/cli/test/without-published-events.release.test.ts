@@ -19,7 +19,7 @@ const falsehoods = [
   /run:?\s+`?(inorder )?(verify|repair|replay)|^\s*inorder (verify|repair|replay)|until verify|have verified/im,
   /does not exist|has no events|There are no events|No topic has had|Check the (spelling|filters)/,
   /(?<![\d.,])0 published|^orders .*~0$|out 0\b|0 a minute|needs an hour/m,
-  /: verified|no older event is missing|none has been published|only in the inbox|no given outbox has/,
+  /: verified|All its events|no older event is missing|none has been published|only in the inbox|no given outbox has/,
 ]
 
 /** Each reading command, and each preview that reads published events, with what its answer must say. With `PATH`, the settings name the consumer. */
@@ -37,7 +37,7 @@ const commands: readonly (readonly [line: string, says?: RegExp])[] = [
   ['events --status published', notKept],
   [`event ${absentId}`, /was not found/],
   [`why ${absentId}`, atBroker],
-  ['why order-1 CONSUMER'],
+  ['why order-1 CONSUMER', /may wait at the broker/],
   ['why order-of-nobody', atBroker],
   ['failed groups'],
   ['failed list'],

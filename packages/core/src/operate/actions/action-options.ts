@@ -72,6 +72,8 @@ export interface VerbReport {
   readonly skipped: number
   /** Events of keys that `onlyInOrder` left out. They are not part of `matched`. */
   readonly leftOut?: number
+  /** The part of `leftOut` whose order is not known, because a failed event is older than the retention. Absent when there are none. */
+  readonly unproved?: number
   /** Events that were named by id, or matched at first, and do not exist, do not match, or are in another state. */
   readonly unmatched: number
   /** The given ids or event ids that no event has. They are part of `unmatched`. Absent when there are none. */

@@ -13,7 +13,7 @@ interface KeyLimit {
 
 /** Says what the search for a key could not check at one place. */
 export function keyLimitsAt(place: PathPlace, key: string): KeyLimit[] {
-  const { more, unnamedDiscards } = place
+  const { more, unnamedDiscards, shortRetention } = place
   return [
     more && {
       sentence: 'only the latest 1,000 events were checked.',
@@ -22,6 +22,10 @@ export function keyLimitsAt(place: PathPlace, key: string): KeyLimit[] {
     unnamedDiscards > 0 && {
       sentence: `operators have discarded ${plural(unnamedDiscards, 'event')} without naming a key, perhaps of this one.`,
       command: commandFor(place, 'audit'),
+    },
+    shortRetention !== undefined && {
+      sentence: 'published events are soon deleted, so more events of this key may wait at the broker.',
+      command: commandFor(place, 'status'),
     },
   ].filter((limit) => limit !== false)
 }
