@@ -53,7 +53,10 @@ export function sessionPromises(open: OpenLibrary, { sessions }: Features): void
       changed()
     }
     const outbox = createOutbox({ client: library.client, logger: { warn: log, error: log } })
-    await outbox.relay({ publisher: testPublisher((run) => ({ acknowledged: run.length })) }).start()
+    const relay = outbox.relay({ publisher: testPublisher((run) => ({ acknowledged: run.length })) })
+    await relay.start()
+    // A relay that still has to open the connection for its polls logs the library's own refusal instead.
+    await relay.drain()
     const closed = library.close()
     try {
       await until(() => lines.find((line) => line.includes('Call outbox.close() first')))
