@@ -3,6 +3,5 @@
 // it for its help, so it must stay small.
 
 export { beforeDiscard, beforeReplay, orderDoubt } from '../operate/actions/preview-warnings.ts'
-export { compareTables, keepsNothing } from '../operate/inspect/short-retention.ts'
 export { concludeKey, keyLimitsAt, severityOfStop, splitLastError } from '../operate/why/key-conclusion.ts'
-export { mayWaitAtBroker, repairPauseReason } from '../postgres/schema/vocabulary.ts'
+export { compareTables, keepsNothing, mayWaitAtBroker, repairPauseReason } from '../postgres/schema/vocabulary.ts'

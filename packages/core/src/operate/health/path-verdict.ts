@@ -1,5 +1,5 @@
 import { inlineCommand, mapCommands, withLabel } from '../../kit/printed-command.ts'
-import { keepsNothing, withoutVerify } from '../inspect/short-retention.ts'
+import { keepsNothing, withoutVerify } from '../../postgres/schema/vocabulary.ts'
 import type { PlaceError, PlaceReading, WatchedPlace } from '../path-places.ts'
 import type { Overview } from './overview.ts'
 import { toCheckConsumers, toFindMissing } from './phrases.ts'

@@ -1,10 +1,11 @@
 import type { SqlSession } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { keepsNothing } from '../../postgres/schema/vocabulary.ts'
 import { clockStatement, readClock } from '../reading.sql.ts'
 import { queryFacts } from './event-facts.sql.ts'
 import { expiredInInboxStatement, expiredInOutboxStatement, recordsPurgesStatement } from './expired.sql.ts'
 import { readRetention } from './known-retentions.ts'
-import { keepsNothing, type ShortRetention, shortRetentionOf } from './short-retention.ts'
+import { type ShortRetention, shortRetentionOf } from './short-retention.ts'
 
 interface AskedHistory {
   readonly isInbox: boolean

@@ -35,18 +35,3 @@ export function shortRetentionOf(
   const kept = retainPublishedMs === 0 ? `no ${events}` : `${events} for only ${span(retainPublishedMs)}`
   return { retainPublishedMs, isOfEveryTopic, sentence: `This ${isInbox ? 'inbox' : 'outbox'} keeps ${kept}.` }
 }
-
-export const keepsNothing = (short: ShortRetention | undefined): boolean =>
-  short?.retainPublishedMs === 0 && short.isOfEveryTopic
-
-/** What takes the place of `verify` and `repair` if the outbox keeps nothing. It continues a sentence. */
-export const compareTables =
-  "compare the consumer's tables with the producer's tables, because the outbox keeps no published events"
-
-/** Replaces each step of an advice that runs `verify`. */
-export function withoutVerify(advice: string): string {
-  return advice.replaceAll(
-    /run `(inorder )?verify[^`]*`( with --consumer NAME=URL| for each consumer)?/g,
-    compareTables,
-  )
-}

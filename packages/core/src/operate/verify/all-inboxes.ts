@@ -1,8 +1,9 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import { named } from '../../kit/wording.ts'
 import { isEvent } from '../../postgres/schema/rows.sql.ts'
+import { keepsNothing } from '../../postgres/schema/vocabulary.ts'
 import { type Deletions, readDeletions } from '../inspect/expired.ts'
-import { keepsNothing, type ShortRetention } from '../inspect/short-retention.ts'
+import type { ShortRetention } from '../inspect/short-retention.ts'
 import { withReading } from '../reading.ts'
 import {
   type Comparison,
