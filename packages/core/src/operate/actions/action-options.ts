@@ -39,7 +39,7 @@ export interface VerbOptions {
 export interface RequeueOptions extends VerbOptions {
   /**
    * If true, a key is left out when one of its later events is already published, because the requeued event would arrive
-   * out of order. So is the key of a failed event that is older than the retention, because its later events may have been
+   * out of order. A key is also left out if its failed event is older than the retention, because its later events may have been
    * deleted. This can be slow in a large outbox: the check reads every event that is newer than the oldest event to
    * requeue. Default: `false`.
    */
