@@ -2,8 +2,7 @@
 export interface Allowance {
   /** How long the next action has to wait, in ms. */
   waitMs(now: number): number
-  /** `slowerMs` replaces the usual interval for this action, if it is longer. */
-  take(now: number, slowerMs?: number): void
+  take(now: number): void
 }
 
 const burst = 3
@@ -11,19 +10,17 @@ const burst = 3
 export function createAllowance(everyMs: number): Allowance {
   /** When all actions so far would have passed, had each waited for its interval. */
   let paidAt = -Infinity
-  let intervalMs = everyMs
   return {
-    waitMs: (now) => Math.max(0, paidAt - (burst - 1) * intervalMs - now),
-    take(now, slowerMs = 0) {
-      intervalMs = Math.max(everyMs, slowerMs)
-      paidAt = Math.min(Math.max(paidAt, now) + intervalMs, now + burst * intervalMs)
+    waitMs: (now) => Math.max(0, paidAt - (burst - 1) * everyMs - now),
+    take(now) {
+      paidAt = Math.min(Math.max(paidAt, now) + everyMs, now + burst * everyMs)
     },
   }
 }
 
 /**
- * Under load, a writer sends one wake-up in this many ms, and a relay with quick rounds follows one. It equals the default of
- * `pollMinMs`. A relay with slow rounds follows fewer wake-ups, so their events can then wait a little longer than events without a wake-up.
+ * Under load, a writer sends one wake-up in this many ms, and a relay follows one. It equals the default of `pollMinMs`, because a
+ * slower pace would make events with a wake-up wait longer than events without one.
  */
 const wakeUpPaceMs = 10
 

@@ -5,8 +5,6 @@ import { slotCount } from '../../postgres/schema/lane.ts'
  * Decides when the next poll is due. No I/O and no clock.
  *
  * - A wake-up causes one poll. Wake-ups that keep coming share their polls, unless `lowLatency` is set.
- * - Slow rounds are shared by more wake-ups. They show that the process or its database is short of CPU time, and each round also
- *   costs a call to the broker and a transaction of the consumer.
  * - An event that no wake-up announced means that a writer sends none. Polls then run every `minMs` for half a second, so
  *   a steady trickle never slows them down.
  * - Without either, polls slow down to `maxMs`.
@@ -18,8 +16,6 @@ export interface PollRhythm {
   began(now: number): void
   /** A poll found new events in these slots. */
   found(slots: Iterable<number>, now: number): void
-  /** The round has ended, and has left no backlog. */
-  ended(now: number): void
   /** More work may follow that no wake-up announces. */
   quicken(now: number): void
   /** When the next poll is due, if the last round ended at this time. */
@@ -31,9 +27,6 @@ const quickMs = 500
 const wakeUpDelayMs = 100
 /** After this long without any wake-up, none is waited for. */
 const silentMs = 10_000
-/** Wake-ups that keep coming let a relay spend at most this part of its time on rounds, unless they would wait for over `widestPaceMs`. */
-const busyPart = 1 / 4
-const widestPaceMs = 40
 
 export function createPollRhythm(
   minMs: number,
@@ -48,8 +41,6 @@ export function createPollRhythm(
   let isWoken = false
   let beganAt = { last: -Infinity, before: -Infinity }
   let quickUntil = -Infinity
-  /** A moving average, so that one stall does not slow the next polls for long. */
-  let roundMs = 0
 
   function quicken(now: number): void {
     quickUntil = now + quickMs
@@ -69,7 +60,7 @@ export function createPollRhythm(
     },
     began(now) {
       beganAt = { last: now, before: beganAt.last }
-      if (isWoken) allowance.take(now, options.lowLatency === true ? 0 : Math.min(roundMs / busyPart, widestPaceMs))
+      if (isWoken) allowance.take(now)
       isWoken = false
       if (now < overdueAt()) return
       quicken(now)
@@ -81,9 +72,6 @@ export function createPollRhythm(
         if (now > heardAt + silentMs) quicken(now)
         else if (!unannounced.has(slot)) unannounced.set(slot, now)
       }
-    },
-    ended(now) {
-      roundMs = (3 * roundMs + Math.min(now - beganAt.last, widestPaceMs)) / 4
     },
     nextAt(endedAt, now) {
       const timedAt = endedAt + Math.min(maxMs, Math.max(minMs, (endedAt - quickUntil) / 2))

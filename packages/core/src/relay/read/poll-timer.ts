@@ -41,7 +41,6 @@ export class PollTimer {
 
   async untilNextRound(latestAt: number): Promise<void> {
     const endedAt = performance.now()
-    this.#rhythm.ended(endedAt)
     for (let now = endedAt; !this.#isWoken; now = performance.now()) {
       const ms = Math.min(this.#rhythm.nextAt(endedAt, now), latestAt) - now
       // A timer may fire up to a millisecond early.
