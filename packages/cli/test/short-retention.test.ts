@@ -4,6 +4,7 @@ import { createOutbox, fromPg, type RelayOptions } from '@inorder/core'
 import { relayMany } from '@inorder/core/many'
 import { createDashboard } from '@inorder/dashboard'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { gate } from '../../core/test/support/gate.ts'
 import { testPublisher } from '../../core/test/support/test-publisher.ts'
 import { bothEnds, published } from './both-ends.ts'
 import { type DatabaseFixture, databaseFixture, failed } from './database.ts'
@@ -131,9 +132,9 @@ describe.each(['a relay', 'relayMany'])('health with a retention of 0 and an old
   ])('%s', async (_, hangs, code) => {
     const shop = await openShop({ retainPublishedMs: 0 })
     await shop.insert(2000, { key: `'k'`, created_at: ago('6 min'), ready_at: ago('6 min') })
-    const release = new AbortController()
+    const release = gate()
     const slow = testPublisher(async (run) => {
-      await sleep(hangs ? 60_000 : 20, undefined, release).catch(() => undefined)
+      await (hangs ? release.opened : sleep(20))
       return { acknowledged: run.length }
     })
     const publisher = { ...slow, capabilities: { ...slow.capabilities, maxRun: 1 } }
@@ -147,7 +148,7 @@ describe.each(['a relay', 'relayMany'])('health with a retention of 0 and an old
       const ended = await shop.cli('health')
       expect([ended.code, /none has been published/.test(ended.stdout + ended.stderr)]).toEqual([code, hangs])
     } finally {
-      release.abort()
+      release.open()
     }
   })
 })

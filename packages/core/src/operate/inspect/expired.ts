@@ -40,7 +40,7 @@ export async function readDeletions(
 }
 
 /** Says that a part of the events since `from` has expired, or may have. Returns undefined if the table still has all of them. */
-async function expiredSentence(
+export async function expiredSentence(
   session: SqlSession,
   names: Names,
   { isInbox, from, topic }: AskedHistory,

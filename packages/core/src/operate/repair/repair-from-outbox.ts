@@ -13,7 +13,7 @@ import { heldKeysStatement, readHeldKeys } from './held-events.sql.ts'
 import { HeldEvents } from './held-events.ts'
 import { InboxChanges } from './inbox-changes.ts'
 import { type ConsumerLayout, type InboxSign, LeftOutInbox } from './left-out-inbox.ts'
-import { OvertakenEvents } from './overtaken-events.ts'
+import { nameOf, OvertakenEvents } from './overtaken-events.ts'
 import { type CandidateEvent, extentStatement, nextEventsStatement, readCandidateEvents } from './read-outbox.sql.ts'
 import { type JudgedEvent, type PlannedCopy, type PlanRules, RepairPlan } from './repair-plan.ts'
 import type { RepairTotals } from './repair-totals.ts'
@@ -168,7 +168,7 @@ async function openTarget(
       return true
     }
     // The later events of its key stay behind it, or their copies would overtake it.
-    const name = JSON.stringify([sent.topic, sent.key])
+    const name = nameOf(sent)
     if (hasOutlivedOthers(sent)) unprovedKeys.add(name)
     if (!unprovedKeys.has(name)) return false
     totals.unproved += 1

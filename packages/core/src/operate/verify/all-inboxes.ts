@@ -96,10 +96,10 @@ export async function openAllInboxes(
 }
 
 /** Finds out for each outbox what it may have deleted since `from`. */
-export async function deletionsOf(
+async function deletionsOf(
   outboxes: readonly ShardEnd[],
   from: Date | undefined,
-  topicsOf?: Parameters<typeof readDeletions>[3],
+  topicsOf: Parameters<typeof readDeletions>[3],
 ): Promise<(Deletions & { readonly end: ShardEnd })[]> {
   const found = []
   for (const end of outboxes) {

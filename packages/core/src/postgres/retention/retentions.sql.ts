@@ -35,8 +35,10 @@ export function wishAccessStatement(names: Names): Statement {
 }
 
 /**
- * Works like `wishAccessStatement` for a tool that must answer for every role and every schema format. It answers whether the role
- * may read the wishes of live relays, whether it may read the stored wishes, and whether any may be stored. Locks: those of a read.
+ * Answers whether the role may read the wishes of live relays, whether the role may read the stored wishes, and whether `retentions`
+ * may contain a wish. Unlike `wishAccessStatement`, it also works in a schema without that table, because the tools read every format.
+ *
+ * Parameters: $1 `relays`, $2 `group_topics`, $3 `retentions`. Reads the catalog and the size of the table. Locks: those of a read.
  */
 export function visibleWishesStatement(names: Names): Statement {
   const may = (table: string): string => `has_table_privilege(to_regclass(${table}::text), 'select')`
