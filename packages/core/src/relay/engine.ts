@@ -29,13 +29,7 @@ export const leftToStop = (graceEndsAt: number): number => Math.max(graceEndsAt 
 /**
  * A relay from its start to its stop. It passes what each stage returns to the next: lease, read, schedule, publish, settle.
  *
- * 1. The outcome of an event is in its row. How far a relay has read is only in its memory.
- * 2. A row that an operator or a due time stamps with a new transaction id reads like a late commit.
- * 3. A key that has to wait is read separately, from its first pending event. So its order never depends on what its slot has read.
- * 4. An event in memory is accepted once, however often it is read.
- * 5. Where a relay cannot know what it missed, its slots are read from the start: after a takeover and on another server.
- * 6. No publish call begins with a row that was read before the last change that a poll saw, or too long ago.
- * 7. Keys that do not fit into memory are evicted, and found again in the table.
+ * docs/contributing/why-this-fetch.md has the invariants that keep the order, and who-owns-a-slot.md beside it has the rules of the lease.
  */
 export class Engine {
   readonly stages: Stages

@@ -55,7 +55,7 @@ export function createSessions(
   const lease = open({
     // A renewal that takes longer than half a lease would come too late.
     ...(leaseMs / 2 <= timeoutMs && { timeoutMs: leaseMs / 2, option: 'leaseMs' }),
-    // The heartbeat that reads the slots also registers the new process, before others consider this relay dead.
+    // The heartbeat that reads the slots also notes the new backend, before other relays consider this relay dead.
     lease: { onEnd: isAlone ? onSlotsFreed : undefined },
   })
   return { read, settle: open(), lease, load: open() }

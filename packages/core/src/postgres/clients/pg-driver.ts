@@ -67,7 +67,10 @@ const boundariesOf = new WeakMap<object, number>()
 
 const transactionsOf = new WeakMap<object, { current: object }>()
 
-/** Returns an object that is replaced whenever a transaction of this client of pg has ended. Undefined for any other client. */
+/**
+ * Returns an object that is replaced whenever a transaction of this client of pg has ended. Undefined for any other client.
+ * It must not change at `ROLLBACK TO SAVEPOINT`, or a waiting `enqueue` would be refused, and lose its place in the order of calls.
+ */
 export function currentTransactionOn(
   client: PgClient & { readonly connection?: Partial<EventEmitter> },
 ): object | undefined {
@@ -86,7 +89,10 @@ export function currentTransactionOn(
   return added.current
 }
 
-/** Returns a number that rises whenever the connection begins or ends a transaction, or rolls back to a savepoint. */
+/**
+ * Returns a number that rises whenever the connection begins or ends a transaction. Unlike `currentTransactionOn`, it also changes at
+ * `ROLLBACK TO SAVEPOINT`, because that rollback can undo a handler's claim.
+ */
 export function countBoundaries({ connection }: PgDriver): number {
   if (!boundariesOf.has(connection)) {
     let count = 0

@@ -26,7 +26,7 @@ export class Session implements SqlSession {
   }
 
   /**
-   * Runs a statement that names the server process which runs it. Only a session that learns when the process ends gets the id.
+   * Runs a statement that notes the backend which runs it. Only a session that learns when its backend ends gets the id.
    */
   runInProcess(toStatement: (processId: number | undefined) => Statement): Promise<RowSet> {
     if (this.#borrower.lease?.onEnd === undefined) return this.run(toStatement(undefined))

@@ -1,29 +1,29 @@
 import type { NotedProcess } from './relays.sql.ts'
 
 /**
- * How long the registered process of a relay must be missing until others end its lease, in ms. A live relay registers
- * its next process by then.
+ * How long the noted backend of a relay must be missing until other relays end its lease, in ms. By then, a live relay has noted
+ * its next backend, or has stopped publishing.
  */
 export const goneMs = 1000
 
-/** How often to check for them, in ms. With `goneMs`, a killed relay is replaced within 2 s. */
+/** How often a relay looks at the noted backends, in ms. With `goneMs`, a killed relay is replaced within 2 s. */
 export const lookMs = 700
 
 /**
- * Registered processes that this relay saw running on its present session: since when each is missing, Infinity while
- * it runs.
+ * The noted backends that this relay has seen running since it got its own present backend. The value says since when a backend is
+ * missing, and is Infinity while it runs.
  */
 export type SeenProcesses = ReadonlyMap<string, number>
 
 export interface DeadRelays {
   readonly dead: readonly NotedProcess[]
   readonly seen: SeenProcesses
-  /** In how many ms to check again. */
+  /** In how many ms to look again. */
   readonly nextMs: number
 }
 
 /**
- * Which relays are dead. One whose process was never seen running keeps its lease: its registration may be older than a
+ * Decides which relays are dead. A relay whose backend was never seen running keeps its lease, because its note may be older than a
  * restart or a failover, or come from another server.
  */
 export function findDeadRelays(noted: readonly NotedProcess[], before: SeenProcesses, now: number): DeadRelays {

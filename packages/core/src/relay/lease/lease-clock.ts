@@ -6,7 +6,7 @@ const renewalsPerLease = 3
 /** How long after the end of another relay's lease to check whether it was renewed, in ms. */
 const afterExpiryMs = 50
 
-/** How often a new relay looks for its share of the slots, in ms. */
+/** How often a new relay checks for its share of the slots, in ms. */
 const askAgainMs = 250
 
 /**
@@ -18,14 +18,14 @@ export class LeaseClock {
   readonly beatMs: number
   readonly #leaseMs: number
   #expiresAt = 0
-  /** When the server process that the heartbeat named was last known to run. Infinity while it names none. */
+  /** When the noted backend of this relay was last known to run. It is Infinity while no backend is noted. */
   #ranAt = Infinity
   #hasJoined = false
   #askedAt: number | undefined
   #nextBeat = 0
   #nextLook = Infinity
   #isHurried = false
-  /** Until this time, heartbeats name no process. */
+  /** Until this time, heartbeats note no backend. */
   #slowUntil = -Infinity
 
   constructor(leaseMs: number) {
@@ -37,7 +37,7 @@ export class LeaseClock {
     return this.#hasJoined
   }
 
-  /** A heartbeat renews the lease. A look finds dead relays, and shows that the process of this one still runs. */
+  /** A heartbeat renews the lease. A look finds dead relays, and shows that the noted backend of this relay still runs. */
   get next(): { readonly is: 'heartbeat' | 'look'; readonly at: number } {
     if (this.#isHurried) return { is: 'heartbeat', at: 0 }
     return this.#nextBeat < this.#nextLook
@@ -59,8 +59,8 @@ export class LeaseClock {
   }
 
   /**
-   * Takes the times of a heartbeat or a look. A relay that has named its process must see that process again within `goneMs`, which
-   * needs two answers in that time. After a slower answer, it names none for one lease, and works as it does behind a pooler.
+   * Takes the times of a heartbeat or a look. A relay that has noted its backend must see that backend again within `goneMs`, which
+   * needs two answers in that time. After a slower answer, it notes no backend for one lease, and works as it does behind a pooler.
    */
   answered(asked: number, now: number): void {
     const tookMs = now - asked
@@ -85,7 +85,7 @@ export class LeaseClock {
     this.#isHurried = false
   }
 
-  /** A heartbeat names its process. Others may see that although the answer is lost. */
+  /** A heartbeat is about to note its backend. Other relays may see that note although the answer is lost. */
   naming(sent: number): void {
     this.#ranAt = Math.min(this.#ranAt, sent)
   }

@@ -88,22 +88,22 @@ delete from ${names.table('relays')} where ${withoutFlushSql} and id = $1`,
   }
 }
 
-/** The server's process of a relay's session, as that relay noted it with its last heartbeat. */
+/** A backend is PostgreSQL's process for one connection. This is the backend that a relay has noted with its last heartbeat. */
 export interface NotedProcess {
   readonly relay: string
   readonly process: string
   readonly runs: boolean
 }
 
-/** Row `a` of `pg_stat_activity` as a note. The start distinguishes a process from a later one with the same id. */
+/** Row `a` of `pg_stat_activity` as a note. The start distinguishes a backend from a later backend with the same id. */
 export const noteSql = `concat(a.pid, ' ', floor(extract(epoch from a.backend_start) * 1000))`
 
 /**
- * Lists the processes that the live relays of a group noted, and whether they still run.
+ * Lists the backends that the live relays of a group noted, and whether they still run.
  *
  * Parameters: $1 relay group, $2 the hash of the known answer. Reads `relays` and the sessions of the server. Locks: none.
  *
- * Without rights to another role's session, a role sees the process id but not the start. Then a process with that id counts as
+ * Without rights to another role's session, a role sees the backend's id but not its start. Then a backend with that id counts as
  * running. The function behind `pg_stat_activity` saves the joins of that view.
  */
 export function notedProcessesStatement(names: Names): (group: string, known: KnownAnswer) => Statement {
@@ -120,7 +120,7 @@ export function readNotedProcesses(rows: readonly Row[], known: KnownAnswer): No
   return JSON.parse(known.complete(rows[0]?.[0] as string)) as NotedProcess[]
 }
 
-/** Ends the lease of a dead relay, unless it has noted another process since. $1 relay, $2 process. Locks: its row. */
+/** Ends the lease of a dead relay, unless it has noted another backend since. $1 relay, $2 the note. Locks: its row. */
 export function endLeaseStatement(names: Names, { relay, process }: NotedProcess): Statement {
   return {
     text: `update ${names.table('relays')} set expires_at = clock_timestamp()

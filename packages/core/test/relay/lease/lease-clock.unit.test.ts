@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import { LeaseClock } from '../../../src/relay/lease/lease-clock.ts'
 
-/** A lease of 9 s, whose first heartbeat was sent at 0 and answered at 100. */
+/** A lease of 9 s, whose first heartbeat was sent at 0. */
 function joined(process?: string, otherExpiresAt = Infinity): LeaseClock {
   const clock = new LeaseClock(9000)
   clock.renewed(0, process)
   clock.joined()
-  clock.endBeat(otherExpiresAt, 100)
+  clock.endBeat(otherExpiresAt, 0)
   return clock
 }
 
 describe('a lease', () => {
   it.each<[string, string | undefined, (clock: LeaseClock) => void, number]>([
     ['from when its heartbeat was sent', undefined, () => undefined, 9000],
-    ['only as long as others need to miss the process that it named', 'a', () => undefined, 1000],
-    ['longer after a look has seen that process', 'a', (clock) => clock.looked(700, 1400), 1700],
-    ['that long after naming a process without an answer', undefined, (clock) => clock.naming(3000), 4000],
+    ['only as long as others need to miss the backend that it noted', 'a', () => undefined, 1000],
+    ['longer after a look has seen that backend', 'a', (clock) => clock.looked(700, 1400), 1700],
+    ['that long after noting a backend without an answer', undefined, (clock) => clock.naming(3000), 4000],
   ])('holds %s', (_, process, happen, until) => {
     const clock = joined(process)
     happen(clock)
@@ -30,9 +30,9 @@ describe('a lease', () => {
   })
 
   it.each<[string, LeaseClock, LeaseClock['next']]>([
-    ['after a third of its time', joined(), { is: 'heartbeat', at: 3100 }],
+    ['after a third of its time', joined(), { is: 'heartbeat', at: 3000 }],
     ['just after another lease may expire', joined(undefined, 500), { is: 'heartbeat', at: 550 }],
-    ['sooner if it has named a process', joined('a'), { is: 'look', at: 700 }],
+    ['sooner if it has noted a backend', joined('a'), { is: 'look', at: 700 }],
   ])('sends its next statement %s', (_, clock, next) => {
     expect(clock.next).toEqual(next)
   })
