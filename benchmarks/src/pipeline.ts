@@ -1,5 +1,5 @@
 import { brokerPlans } from '@inorder/harness-brokers'
-import { type Benchmark, type BenchmarkContext, type BenchmarkResult, wanted } from './benchmark.ts'
+import { type Benchmark, type BenchmarkContext, type BenchmarkResult, formatEnvironment, wanted } from './benchmark.ts'
 import { buildPackages, otherCheckout, repository } from './build-packages.ts'
 import { type Figure, rounded, shareTarget } from './figure.ts'
 import { measureWholePath, steadyPerSecond } from './pipeline/commit-to-effect.ts'
@@ -85,20 +85,26 @@ export const pipeline: Benchmark = {
     return {
       tables: results.flatMap(({ tables }) => tables).filter(({ rows }) => rows.length > 0),
       figures: results.flatMap(({ figures }) => figures),
-      environment: shares.environment,
+      environment: {
+        ...shares.environment,
+        ...whole.environment,
+        'but the stages, the imports and the far Kafka have': formatEnvironment(quietServer),
+      },
       broken: results.flatMap(({ broken }) => broken),
     }
   },
 }
 
-async function measurePaths(context: BenchmarkContext): Promise<Omit<BenchmarkResult, 'environment'>> {
+async function measurePaths(context: BenchmarkContext): Promise<BenchmarkResult> {
+  const environment = {}
   const [rows, figures, broken]: [string[][], Figure[], string[]] = [[], [], []]
   for (const { kind, size } of paths.filter((path) => wantedAtSize(context.only, `effect ${path.kind}`, path.size))) {
     const path = `${brokerPlans[kind].title}, ${size}`
     const name = `commit to effect through ${path}`
     context.say(`from ${name}`)
     const timed = size === smallSize ? context : briefly(context)
-    const { p50, p99, rate } = await measureWholePath(kind, size, repository, timed, broken)
+    const { p50, p99, rate, ...server } = await measureWholePath(kind, size, repository, timed, broken)
+    Object.assign(environment, server.environment)
     rows.push([path, ...[p50, p99, rate].map(rounded)])
     figures.push(
       { name: `${name}, p50`, value: p50, unit: 'ms' },
@@ -107,7 +113,7 @@ async function measurePaths(context: BenchmarkContext): Promise<Omit<BenchmarkRe
     )
   }
   const title = `From commit to effect, with default options and fsync. Latency at ${steadyPerSecond} events a second`
-  return { tables: [{ title, head: ['', 'p50 ms', 'p99 ms', 'most events/s'], rows }], figures, broken }
+  return { tables: [{ title, head: ['', 'p50 ms', 'p99 ms', 'most events/s'], rows }], figures, environment, broken }
 }
 
 async function measureShares(context: BenchmarkContext): Promise<BenchmarkResult> {

@@ -1,5 +1,5 @@
 import { type BrokerAddress, startBroker } from '@inorder/harness-brokers'
-import type { BenchmarkContext } from '../benchmark.ts'
+import type { BenchmarkContext, BenchmarkResult } from '../benchmark.ts'
 import { startBenchmarkServer } from '../server.ts'
 import { percentile } from '../statistics.ts'
 import { faultsOf, openContender } from './contender.ts'
@@ -13,6 +13,7 @@ export interface WholePath {
   readonly p99: number
   /** Effects a second while the writers run as fast as they can. */
   readonly rate: number
+  readonly environment: BenchmarkResult['environment']
 }
 
 export const steadyPerSecond = 100
@@ -65,5 +66,10 @@ export async function measureWholePath(
   )
   const latencies = steady.map(({ ordered, applied }) => applied - ordered)
   const ms = Math.max(...burst.map(({ applied }) => applied)) - Math.min(...burst.map(({ ordered }) => ordered))
-  return { p50: percentile(latencies, 0.5), p99: percentile(latencies, 0.99), rate: (burstEvents * 1000) / ms }
+  return {
+    p50: percentile(latencies, 0.5),
+    p99: percentile(latencies, 0.99),
+    rate: (burstEvents * 1000) / ms,
+    environment: server.environment,
+  }
 }
