@@ -11,7 +11,9 @@ function aliveOf(relays: readonly RelayFacts[]): RelayFacts[] {
 }
 
 export function judgeVersions(relays: readonly RelayFacts[], terms: Vocabulary): Found[] {
-  const versions = [...new Set(aliveOf(relays).map(({ version }) => version))].sort()
+  const versions = [...new Set(aliveOf(relays).map(({ version }) => version))].sort((a, b) =>
+    a.localeCompare(b, 'en', { numeric: true }),
+  )
   if (versions.length < 2) return []
   return [
     {

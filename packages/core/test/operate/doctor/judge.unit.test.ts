@@ -4,10 +4,12 @@ import { readDiagnoseOptions } from '../../../src/operate/doctor/diagnose-option
 import { worstOf } from '../../../src/operate/doctor/finding.ts'
 import { judgeHorizon, judgeIdle, judgePrepared, judgeSlots } from '../../../src/operate/doctor/judge-horizon.ts'
 import { judgePlans } from '../../../src/operate/doctor/judge-plans.ts'
+import { judgeVersions } from '../../../src/operate/doctor/judge-relays.ts'
 import { judgeClock, judgePooler } from '../../../src/operate/doctor/judge-server.ts'
 import { judgeVacuum } from '../../../src/operate/doctor/judge-vacuum.ts'
 import { judgeSteps, judgeVersion } from '../../../src/operate/doctor/judge-version.ts'
 import type { HorizonHolder } from '../../../src/operate/doctor/vacuum.sql.ts'
+import type { RelayFacts } from '../../../src/operate/inspect/list-relays.sql.ts'
 import { namesOf } from '../../../src/postgres/schema/names.ts'
 
 const terms = vocabularyOf({ schema: 'outbox' })
@@ -176,4 +178,9 @@ it('the worst finding is the overall result', () => {
   expect(worstOf([])).toBe('ok')
   expect(worstOf([{ severity: 'warning' }, { severity: 'info' }])).toBe('warning')
   expect(worstOf([{ severity: 'warning' }, { severity: 'error' }, { severity: 'ok' }])).toBe('error')
+})
+
+it('lists the versions of live relays from the oldest to the newest', () => {
+  const relays = ['0.10.0', '1.0.0', '0.9.0'].map((version) => ({ relay: version, version, live: true }) as RelayFacts)
+  expect(judgeVersions(relays, terms)[0]?.evidence).toMatchObject({ versions: ['0.9.0', '0.10.0', '1.0.0'] })
 })
