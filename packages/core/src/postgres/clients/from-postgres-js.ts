@@ -43,7 +43,7 @@ const calls: Calls = {
  *
  * Why the function: a connection of `sql.reserve()` that breaks while idle reports nothing, and the next statement on
  * it ends the process or runs in a foreign session. With the function each session is a separate client with the
- * options of `sql`, outside the pool of `sql`: a relay opens up to five.
+ * options of `sql`, outside the pool of `sql`: a relay opens up to four.
  */
 export function fromPostgresJs<S extends PostgresJs>(
   sql: S,
