@@ -32,7 +32,7 @@ export function requireSessions({ maxSessions = Infinity }: SqlConnector, needed
 /**
  * A pool with fewer than `leastSessions` gives one session, which all uses share.
  *
- * @param ofMany the pool of `relayMany`. It listens for all its outboxes, and replaces connections too often to name one in a heartbeat.
+ * @param ofMany the pool of `relayMany`. It listens for all its outboxes, and replaces connections too often to note a backend in a heartbeat.
  */
 export function createSessions(
   client: SqlConnector,

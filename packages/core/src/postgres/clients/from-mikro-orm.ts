@@ -60,8 +60,8 @@ const defaultPoolMax = 10
 
 /**
  * Uses MikroORM 6 or 7 for PostgreSQL: `orm.em`, or any fork of it. The sessions of migrate, wake-ups and relays come from
- * its pool: a relay keeps up to four, and the pool needs one more, so give it `pool: { max }` with five to spare (its
- * default is 10).
+ * its pool: a relay keeps up to four, and one more must stay free for other queries, so give it `pool: { max }` with
+ * five to spare (its default is 10).
  */
 export function fromMikroOrm<E extends Omit<MikroOrmEntityManager, 'getKnex'>>(
   em: E,

@@ -115,7 +115,7 @@ describe('a live relay', () => {
 })
 
 describe('a relay', () => {
-  /** Whether each relay has noted its process. */
+  /** Whether each relay has noted its backend. */
   async function notes({ pool }: OutboxFixture): Promise<boolean[]> {
     const { rows } = await pool.query<{ noted: boolean }>(
       "select state->>'process' is not null noted from outbox.relays",
@@ -123,7 +123,7 @@ describe('a relay', () => {
     return rows.map(({ noted }) => noted)
   }
 
-  it('registers its process only next to other relays, which saves a lone one these statements', async () => {
+  it('notes its backend only next to other relays, which saves a lone one these statements', async () => {
     await using fixture = await outboxFixture()
     await fixture.relay({ leaseMs: 3000 }).start()
     expect(await notes(fixture)).toEqual([false])
@@ -134,7 +134,7 @@ describe('a relay', () => {
     await expect.poll(() => notes(fixture)).toEqual([false])
   })
 
-  it.skipIf(!available('pgbouncer'))('behind a pooler registers no process, so its lease decides', async () => {
+  it.skipIf(!available('pgbouncer'))('behind a pooler notes no backend, so its lease decides', async () => {
     await using server = await startPostgres()
     await using pooler = await startPgBouncer({ port: server.port })
     const database = new URL(await server.createDatabase()).pathname.slice(1)

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { namesOf } from '../../../src/postgres/schema/names.ts'
+import { claimStatement } from '../../../src/relay/lease/slots.sql.ts'
 import { aroundStatements, purposeOf } from '../../support/around-statements.ts'
 import { gate } from '../../support/gate.ts'
 import { type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
@@ -173,7 +175,47 @@ describe('a slot that is being given up', () => {
   })
 })
 
+it('a claim takes only slots without a live owner, and raises their epochs', async () => {
+  await using fixture = await outboxFixture()
+  const relay = fixture.relay(lease)
+  await relay.start()
+  await relay.stop()
+  await enterNeighbour(fixture)
+  await fixture.pool.query(`insert into outbox.relays (id, relay_group, host, pid, version, expires_at)
+    values ('alive', 'default', 'h', 2, '0', now() + interval '1 h'), ('expired', 'default', 'h', 3, '0', now())`)
+  await fixture.pool.query(
+    "update outbox.slots set epoch = 7, owner = case slot when 0 then null when 1 then 'expired' else 'alive' end",
+  )
+  const { text, values } = claimStatement(namesOf('outbox'))('default', 'neighbour', 256, [])
+  const { rows } = await fixture.pool.query<{ slot: number; epoch: string }>(text, [...values])
+  expect(rows.map(({ slot, epoch }) => `${String(slot)} ${epoch}`).sort()).toEqual(['0 8', '1 8'])
+})
+
 describe('a relay that cannot renew its lease', () => {
+  it('has stopped by the time that the database ends its lease, although its last answer was late', async () => {
+    let network: 'quick' | 'slow' | 'down' = 'quick'
+    const untilLeft = (left: string): Promise<unknown> =>
+      fixture.pool.query('select pg_sleep_until(expires_at - $1::interval) from outbox.relays', [left])
+    const answered = gate()
+    await using fixture = await outboxFixture(undefined, {
+      alter: (client) =>
+        aroundStatements(client, async (statement, run) => {
+          if (network === 'quick' || purposeOf(statement) !== 'heartbeat') return run()
+          if (network === 'down') throw new Error('the network is down')
+          network = 'down'
+          const answer = await run()
+          await untilLeft('2.3 s').finally(answered.open)
+          return answer
+        }),
+    })
+    await using relay = fixture.relay(lease)
+    await relay.start()
+    network = 'slow'
+    await answered.opened
+    await untilLeft('0 s')
+    expect(relay.health().leaseHolds).toBe(false)
+  })
+
   it('publishes nothing once it has expired, and continues when it is registered again', async () => {
     let cut = false
     await using fixture = await outboxFixture(undefined, {
