@@ -74,7 +74,7 @@ function previewLines(consumer: string, report: RepairReport, from: Date | undef
   const isInOrder = report.leftOut !== undefined
   return [
     unproved > 0 &&
-      `Order: it is not known whether ${events(unproved)} can still take effect in order, because later events of their keys may have been deleted after their retention. ${isInOrder ? 'They are not copied. Check those keys in your tables, and repair without --only-in-order to copy them.' : '--only-in-order leaves such events out.'}`,
+      `Order: it is not known whether ${events(unproved)} can still take effect in order, because later events of their keys may have been deleted after their retention. --only-in-order leaves such events out.`,
     copied > 0 &&
       overtaken === 0 &&
       (isInOrder || unproved === 0) &&

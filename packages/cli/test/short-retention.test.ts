@@ -117,7 +117,14 @@ it('lets repair --only-in-order leave out a requeued event whose successors may 
   await send('c1', { requeues: '1' })
   await deliver('b1')
   const repair = ['repair', '--consumer', `billing=${billing.url}`, '--published-from', '2020-01-01', '--yes']
-  expect((await shop.cli(...repair, '--only-in-order')).stdout).toContain('not known whether 2 events can still')
+  // The second run has nothing left to copy, and must not look like a success either.
+  for (let run = 0; run < 2; run++) {
+    const { code, stdout } = await shop.cli(...repair, '--only-in-order')
+    expect([code, stdout.trim().split('\n').at(-1)]).toEqual([
+      1,
+      expect.stringMatching(/still lacks 2 events whose order/),
+    ])
+  }
   await replica.drain()
   expect(await billing.effects()).toEqual(['b1', 'c1'])
   expect((await shop.cli(...repair)).stdout).not.toContain('has so far handled no event')
