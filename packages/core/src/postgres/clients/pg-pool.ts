@@ -37,16 +37,20 @@ export async function connectPg(pool: PgPool): Promise<SqlConnection> {
     count(-1)
     giveBack(client, 'sound')
   }
-  return ownedPgConnection(client, { destroy, ...(mayRelease && { release }) })
+  return ownedPgConnection(client, { destroy, ...(mayRelease && { release }), isIdleUnsafe: !hearsErrors(pool) })
 }
 
 /**
  * An idle client that breaks ends the process, unless its pool has an error listener. A pool that only the outbox uses may
  * have none, so it gets no idle client. One that the application uses too has idle clients anyway.
  */
-function takesIdleClients(pool: PgPool & { waitingCount?: number; listenerCount?(event: 'error'): number }): boolean {
+function takesIdleClients(pool: PgPool & { waitingCount?: number }): boolean {
   const foreign = pool.totalCount + (pool.waitingCount ?? 0) - (sessionsOf.get(pool) ?? 0)
-  return foreign > 0 || (pool.listenerCount?.('error') ?? 0) > 0
+  return foreign > 0 || hearsErrors(pool)
+}
+
+function hearsErrors(pool: PgPool & { listenerCount?(event: 'error'): number }): boolean {
+  return (pool.listenerCount?.('error') ?? 0) > 0
 }
 
 /**

@@ -48,3 +48,10 @@ it('a reading closes a read-only connection, which may belong to the old primary
   await overview(clientOf(pool))
   expect(pool.totalCount).toBe(0)
 })
+
+it('a reading leaves no idle client in a pool without a listener for errors, where a restart would end the process', async () => {
+  const pool = (await openPool()).removeAllListeners('error')
+  await pool.query('select')
+  await overview(clientOf(pool))
+  expect(pool.totalCount).toBe(0)
+})
