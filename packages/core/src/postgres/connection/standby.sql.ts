@@ -2,9 +2,13 @@ import type { Statement } from '../../contract/sql-client.ts'
 import { quoteLiteral } from '../schema/names.ts'
 import { onPrimarySql, withFlushSql } from './session.sql.ts'
 
-/** Returns a row if the server has a synchronous standby. No parameters. Reads no table. Locks: none. */
+/**
+ * Returns a row if the server has a synchronous standby, and the role may run `awaitStandbyStatement`. Every role may do that, unless an
+ * administrator has revoked a default right. No parameters. Reads the catalog. Locks: none.
+ */
 export const hasStandbyStatement: Statement = {
-  text: `select ${onPrimarySql} where current_setting('synchronous_standby_names') <> ''`,
+  text: `select ${onPrimarySql} where current_setting('synchronous_standby_names') <> '' and has_language_privilege('plpgsql', 'usage')
+  and not exists (select from pg_proc where proname = 'pg_logical_emit_message' and not has_function_privilege(oid, 'execute'))`,
   values: [],
 }
 

@@ -120,17 +120,21 @@ describe('the wait for the standby', () => {
     expect(waits).toBe(1)
   })
 
-  it('needs no right to use PL/pgSQL on a server without a synchronous standby', async () => {
+  it.for([
+    ['without_plpgsql', 'usage on language plpgsql'],
+    ['without_messages', 'execute on function pg_logical_emit_message(boolean, text, text, boolean)'],
+  ])('is left out for the role %s, which would otherwise stall', async ([role = '', right]) => {
     const fixture = await standby.anInbox()
-    await fixture.pool.query(`revoke usage on language plpgsql from public; create role without_plpgsql;
-      grant all on schema inbox_billing to without_plpgsql; grant all on all tables in schema inbox_billing to without_plpgsql`)
-    const client = fromPg(poolOf(fixture.url, '-c role=without_plpgsql'))
-    const replica = await fixture.started({ client })
+    await fixture.pool.query(`revoke ${right} from public; create role ${role};
+      grant all on schema inbox_billing to ${role}; grant all on all tables in schema inbox_billing to ${role}`)
+    const replica = await fixture.started({ client: fromPg(poolOf(fixture.url, `-c role=${role}`)) })
     onTestFinished(() => replica.stop({ graceMs: 0 }))
     const first = message('a1')
     await replica.store([first])
-    await replica.store([first])
-    expect(replica.counts()).toMatchObject({ duplicates: 1 })
+    await replica.drain()
+    await standby.leave()
+    void replica.store([first]).catch(() => undefined)
+    await expect.poll(() => replica.health().receiver.cause ?? replica.counts().duplicates).toBe(1)
   })
 
   it('locks no table, and writes nothing that logical replication passes on', async () => {
