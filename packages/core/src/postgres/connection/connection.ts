@@ -14,7 +14,7 @@ export interface ConnectionOptions extends Pick<ErrorContext, 'afterOutage'> {
 
 /**
  * Inorder's own connections have this method if their pool takes them back. After a call of it, `close` returns the connection to that
- * pool. It takes the place of `release`, because a program that wraps our connections counts on a call of `close`.
+ * pool, unless readings have already kept it for a minute. It takes the place of `release`, because a program that wraps our connections counts on a call of `close`.
  */
 export const keepOnClose: unique symbol = Symbol('keepOnClose')
 

@@ -1,5 +1,5 @@
 import pg from 'pg'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { findOutboxes } from '../../../src/entries/many.ts'
 import { overview, readBacklog } from '../../../src/entries/watch.ts'
 import { createInbox, fromPg, type SqlConnector } from '../../../src/index.ts'
@@ -54,4 +54,15 @@ it('a reading leaves no idle client in a pool without a listener for errors, whe
   await pool.query('select')
   await overview(clientOf(pool))
   expect(pool.totalCount).toBe(0)
+})
+
+it('readings keep a connection for only a minute, because after a switchover it may still look writable', async () => {
+  const pool = await openPool()
+  const kept = []
+  for (const now of [0, 59_000, 60_000, 61_000]) {
+    using _clock = vi.spyOn(performance, 'now').mockReturnValue(now)
+    await readBacklog(clientOf(pool))
+    kept.push(pool.totalCount)
+  }
+  expect(kept).toEqual([1, 1, 0, 1])
 })
