@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { hostname } from 'node:os'
 import { OutboxError } from '../../contract/errors.ts'
-import { sqlFault } from '../../postgres/connection/sql-state.ts'
+import { idleTransactionEnded, sqlFault, sqlState } from '../../postgres/connection/sql-state.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { overlapStatement, readOverlap, registerStatement, registrationLock } from './relays.sql.ts'
 import type { Purger } from '../settle/purger.ts'
@@ -17,13 +17,21 @@ export interface Registration {
   readonly purger: Pick<Purger, 'register' | 'deregistration'>
 }
 
+/** Registers this relay. It tries once more if its process has stalled for so long that the server ended the transaction. */
+export function registerRelay(session: Session, registration: Registration): Promise<string> {
+  return registerOnce(session, registration).catch((error: unknown) => {
+    if (sqlState(error) !== idleTransactionEnded) throw error
+    return registerOnce(session, registration)
+  })
+}
+
 /**
  * Registers this relay, in one transaction with the check that no other group serves the same topics.
  *
  * On a slow database each answer counts. Relays that start together wait for each other's whole transaction, so that wait has a longer
  * deadline than a heartbeat. The relay's row comes last, or its lease would be over before its first heartbeat.
  */
-export async function registerRelay(
+async function registerOnce(
   session: Session,
   { names, group, topics, leaseMs, statementTimeoutMs, purger }: Registration,
 ): Promise<string> {

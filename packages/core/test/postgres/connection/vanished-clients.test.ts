@@ -1,10 +1,10 @@
 import { available, freshDatabase, startPgBouncer } from '@inorder/harness'
 import pg from 'pg'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { relayMany } from '../../../src/entries/many.ts'
 import { overview } from '../../../src/entries/watch.ts'
 import { createOutbox, fromPg, type SqlConnector, type Statement } from '../../../src/index.ts'
-import { purposeOf } from '../../support/around-statements.ts'
+import { aroundStatements, purposeOf } from '../../support/around-statements.ts'
 import { gate } from '../../support/gate.ts'
 import { failed, insertEvents, outboxFixture } from '../../support/outbox-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
@@ -103,4 +103,20 @@ describe('the server ends the transaction of a process that has vanished', { tim
     await relays.start()
     expect(await isEnded.finally(() => relays.stop({ graceMs: 0 }))).toMatchObject(endedByTheServer)
   })
+})
+
+it('a relay still starts if its process has stalled for so long that the server ended its registration', async () => {
+  await using fixture = await outboxFixture()
+  let stalls = 0
+  const isLocked = `select from pg_locks where locktype = 'advisory' and database = (select oid from pg_database where datname = current_database())`
+  const client = aroundStatements(fromPg(fixture.pool), async (statement, run) => {
+    const answer = await run()
+    if (has('pg_advisory_xact_lock')(statement) && stalls++ === 0)
+      await vi.waitUntil(async () => (await fixture.pool.query(isLocked)).rowCount === 0, { timeout: 10_000 })
+    return answer
+  })
+  await using outbox = createOutbox({ client })
+  await using relay = outbox.relay({ publisher: publisher(), leaseMs: 2000 })
+  await relay.start()
+  expect([stalls, relay.health().slots]).toEqual([2, 256])
 })
