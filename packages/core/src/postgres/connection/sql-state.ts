@@ -24,8 +24,8 @@ const faults: Readonly<Record<string, SqlFault>> = {
 /** A statement that was ended by its statement_timeout, or by another session. */
 export const queryCanceled = '57014'
 
-/** A transaction that the server has ended, because its client was silent for too long. */
-export const idleTransactionEnded = '25P03'
+/** A transaction that the server has ended, because its client was silent for too long. PgBouncer can report that with its own code. */
+export const idleTransactionEnded: ReadonlySet<string | undefined> = new Set(['25P03', '08P01'])
 
 /** Libraries that wrap the server's error keep it one or two levels inside; a longer chain is circular. */
 const deepest = 5

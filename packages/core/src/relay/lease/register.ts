@@ -20,7 +20,7 @@ export interface Registration {
 /** Registers this relay. It tries once more if its process has stalled for so long that the server ended the transaction. */
 export function registerRelay(session: Session, registration: Registration): Promise<string> {
   return registerOnce(session, registration).catch((error: unknown) => {
-    if (sqlState(error) !== idleTransactionEnded) throw error
+    if (!idleTransactionEnded.has(sqlState(error))) throw error
     return registerOnce(session, registration)
   })
 }

@@ -1,6 +1,6 @@
 import { available, freshDatabase, startPgBouncer } from '@inorder/harness'
 import pg from 'pg'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { relayMany } from '../../../src/entries/many.ts'
 import { overview } from '../../../src/entries/watch.ts'
 import { createOutbox, fromPg, type SqlConnector, type Statement } from '../../../src/index.ts'
@@ -105,18 +105,26 @@ describe('the server ends the transaction of a process that has vanished', { tim
   })
 })
 
-it('a relay still starts if its process has stalled for so long that the server ended its registration', async () => {
-  await using fixture = await outboxFixture()
-  let stalls = 0
-  const isLocked = `select from pg_locks where locktype = 'advisory' and database = (select oid from pg_database where datname = current_database())`
-  const client = aroundStatements(fromPg(fixture.pool), async (statement, run) => {
-    const answer = await run()
-    if (has('pg_advisory_xact_lock')(statement) && stalls++ === 0)
-      await vi.waitUntil(async () => (await fixture.pool.query(isLocked)).rowCount === 0, { timeout: 10_000 })
-    return answer
+const blockEventLoop = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
+
+describe('a relay still starts if its process has stalled for so long that the server ended its registration', () => {
+  it.for(['directly', 'behind PgBouncer'])('%s', async (way, { skip }) => {
+    skip(way !== 'directly' && !available('pgbouncer'))
+    await using fixture = await outboxFixture()
+    const url = new URL(fixture.url)
+    await using pooler = way === 'directly' ? undefined : await startPgBouncer({ port: Number(url.port) })
+    url.port = String(pooler?.port ?? url.port)
+    const pool = new pg.Pool({ connectionString: url.href }).on('error', ignore)
+    onTestFinished(() => pool.end())
+    let stalls = 0
+    const client = aroundStatements(fromPg(pool), async (statement, run) => {
+      const answer = await run()
+      if (has('pg_advisory_xact_lock')(statement) && stalls++ === 0) blockEventLoop(2500)
+      return answer
+    })
+    await using outbox = createOutbox({ client })
+    await using relay = outbox.relay({ publisher: publisher(), leaseMs: 2000 })
+    await relay.start()
+    expect([stalls, relay.health().slots]).toEqual([2, 256])
   })
-  await using outbox = createOutbox({ client })
-  await using relay = outbox.relay({ publisher: publisher(), leaseMs: 2000 })
-  await relay.start()
-  expect([stalls, relay.health().slots]).toEqual([2, 256])
 })
