@@ -4,11 +4,12 @@ import { onPrimarySql, withFlushSql } from './session.sql.ts'
 
 /**
  * Returns a row if the server has a synchronous standby, and the role may run `awaitStandbyStatement`. Every role may do that, unless an
- * administrator has revoked a default right. No parameters. Reads the catalog. Locks: none.
+ * administrator has revoked a default right. The function has its fourth parameter since PostgreSQL 17. No parameters. Reads no table. Locks: none.
  */
 export const hasStandbyStatement: Statement = {
   text: `select ${onPrimarySql} where current_setting('synchronous_standby_names') <> '' and has_language_privilege('plpgsql', 'usage')
-  and not exists (select from pg_proc where proname = 'pg_logical_emit_message' and not has_function_privilege(oid, 'execute'))`,
+  and has_function_privilege(coalesce(to_regprocedure('pg_logical_emit_message(boolean, text, text, boolean)'),
+    to_regprocedure('pg_logical_emit_message(boolean, text, text)')), 'execute')`,
   values: [],
 }
 

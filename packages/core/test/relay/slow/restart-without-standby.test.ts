@@ -137,6 +137,14 @@ describe('the wait for the standby', () => {
     await expect.poll(() => replica.health().receiver.cause ?? replica.counts().duplicates).toBe(1)
   })
 
+  it('is kept for a role that has lost only rights which the wait does not use', async () => {
+    const url = await standby.server.createDatabase()
+    await poolOf(url).query(`create role with_few_rights; revoke select on pg_proc from public;
+      revoke execute on function pg_logical_emit_message(boolean, text, bytea, boolean) from public`)
+    await standby.leave()
+    expect((await poolOf(url, '-c role=with_few_rights').query(hasStandbyStatement.text)).rowCount).toBe(1)
+  })
+
   it('locks no table, and writes nothing that logical replication passes on', async () => {
     const pool = poolOf(await standby.server.createDatabase())
     await pool.query('create publication everything for all tables')
