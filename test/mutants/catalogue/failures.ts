@@ -72,8 +72,8 @@ export const failures: readonly Mutant[] = [
     name: 'probes-without-end-of-growth',
     promise: 'P2',
     breaks: 'After a long outage no lane probes the broker for hours.',
-    text: 'Math.min(state.pauseMs * 2, pause.maxMs)',
-    becomes: 'state.pauseMs * 2',
+    text: 'Math.min(state.pauseMs * 2, ofOutageMs, pause.maxMs)',
+    becomes: 'Math.min(state.pauseMs * 2, ofOutageMs)',
     test: 'is probed less and less often, up to the longest pause',
   },
   {

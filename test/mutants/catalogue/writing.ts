@@ -74,7 +74,7 @@ export const writing: readonly Mutant[] = [
     name: 'duplicate-has-an-effect',
     promise: 'inbox',
     breaks: 'A duplicate is processed twice.',
-    text: 'if (affected === 0) return { duplicate: true }',
+    text: 'return { duplicate: true }',
     becomes: '',
     test: 'takes effect once, and is a duplicate afterwards, without an error',
   },
