@@ -17,7 +17,8 @@ const page = readFileSync(join(root, 'docs/manual/6-your-database-library.md'), 
 const snippets = new Map(
   [...page.matchAll(/## (.+)\n\n```ts\n([^]*?)```/g)].map(([, library = '', code = '']) => [library, code]),
 )
-const libraries = [...page.matchAll(/\[([\w. ]+)\]\(#/g)].map(([, library = '']) => library)
+const list = page.slice(0, page.indexOf('They all pass'))
+const libraries = [...list.matchAll(/\[([\w. ]+)\]\(#/g)].map(([, library = '']) => library)
 
 /** Next to the libraries that they import, and outside the files that the repository checks. */
 const folder = join(root, 'packages/core/test/.cache', `snippets-${String(process.pid)}`)
