@@ -959,6 +959,9 @@ importers:
       commander:
         specifier: 'catalog:'
         version: 14.0.3
+      dotenv:
+        specifier: 'catalog:'
+        version: 17.4.2
       jiti:
         specifier: 'catalog:'
         version: 2.7.0
@@ -987,9 +990,6 @@ importers:
       '@types/pg':
         specifier: 'catalog:'
         version: 8.23.1
-      dotenv:
-        specifier: 'catalog:'
-        version: 17.4.2
       ioredis:
         specifier: 'catalog:'
         version: 6.0.0(supports-color@8.1.1)
