@@ -71,7 +71,8 @@ module.exports = {
       name: 'the-private-entry-is-for-the-command-line-and-the-dashboard',
       comment: 'Only these two packages depend on exactly their own version of core. Import a released entry point.',
       severity: 'error',
-      from: { pathNot: '^packages/(cli|dashboard)/' },
+      // The scenarios follow the commands that these two packages print.
+      from: { pathNot: '^(packages/(cli|dashboard)|test/scenarios)/' },
       to: { path: `${core}entries/internal\\.ts$` },
     },
     {

@@ -42,7 +42,7 @@ export function assignmentsFor(members: readonly MemberBytes[]): MemberBytes[] {
 }
 
 // Both messages have version 0 of Kafka's consumer protocol, which the broker and its tools read: a version, a list and
-// bytes for the library's own use. The ids of replicas come last in those bytes, where members of earlier releases do not look.
+// bytes for the library's own use. The ids of replicas come last in those bytes, where other clients do not look.
 
 /** The own bytes are the numbers of partitions. When one changes, the next join starts a rebalance. */
 export function subscriptionBytes(subscription: Subscription, replicaId = ''): Buffer {
@@ -68,7 +68,7 @@ export function readAssignment(bytes: Buffer): Assignment {
   return new Map(read.list(() => [read.text(), read.list(read.int32)] as const))
 }
 
-/** Reads the ids that come with an assignment. Members of earlier releases announce none, and as leaders they pass none on. */
+/** Reads the ids that come with an assignment. Members that are no consumers of Inorder announce none, and as leaders they pass none on. */
 export function readReplicaIds(bytes: Buffer): string[] {
   const read = readerOf(bytes)
   read.list(() => [read.text(), read.list(read.int32)])
