@@ -42,7 +42,7 @@ describe('a relay without its broker', () => {
     ])
   })
 
-  it('learns from its heartbeat whether another relay has succeeded, and counts an older relay as busy', async () => {
+  it('learns from its heartbeat whether another relay has succeeded, and counts a relay that reports no idle time as busy', async () => {
     await using fixture = await outboxFixture()
     const other = await fixture.polling(options)
     async function otherIdleMs(): Promise<number | null> {

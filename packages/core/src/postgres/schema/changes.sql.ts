@@ -9,7 +9,7 @@ export function countChangeSql(names: Names, changed: string): string {
 }
 
 /**
- * A text that differs after every operator action. Tools of earlier releases do not raise the counter for a pause, so it
+ * A text that differs after every operator action. A pause that a user inserts with SQL does not raise the counter, so the text
  * includes the first 100 pauses.
  */
 export function changesSql(names: Names): string {

@@ -16,7 +16,11 @@ const actions: readonly [string, (fixture: OutboxFixture) => Promise<unknown>, s
   ['reschedule', ({ operator }) => operator.reschedule({ ids }, { at: new Date(Date.now() + 3_600_000) }), []],
   ['a pause of the topic', ({ operator }) => operator.pause({ topic: 'orders' }, reason), []],
   ['a pause of the key', ({ operator }) => operator.pause({ topic: 'orders', key: 'k' }, reason), []],
-  ['a pause by an earlier release', ({ pool }) => pool.query(`insert into outbox.holds (topic) values ('orders')`), []],
+  [
+    'a pause that is inserted with SQL',
+    ({ pool }) => pool.query(`insert into outbox.holds (topic) values ('orders')`),
+    [],
+  ],
 ]
 
 describe.each([
