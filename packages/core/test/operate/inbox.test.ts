@@ -143,8 +143,8 @@ describe('the verdict of an inbox', () => {
     expect(await problemsAfterAReport()).toMatchObject([damage, unreadable])
     expect(await problemsAfterAReport()).toMatchObject([damage, unreadable])
     expect((await diagnose(inbox)).findings.filter(({ id }) => id === 'failed-events')).toMatchObject([
-      { evidence: { messages: 1, first: '1' } },
       { evidence: { reports: 1, latest: '5' } },
+      { evidence: { messages: 1, first: '1' } },
     ])
     await fixture
       .replica()
