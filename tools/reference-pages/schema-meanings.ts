@@ -7,7 +7,7 @@ export const tableMeanings: TableMeanings = {
   events: {
     text: 'The outbox: one row for each event. Writers insert rows, relays publish them and store the outcomes.',
     columns: {
-      id: 'Position, assigned at INSERT. Relays publish the events of a lane in this order. To identify an event, use `event_id`.',
+      id: 'Position, assigned at INSERT, and again at the commit if another transaction of the lane has committed first. Relays publish the events of a lane in this order. To identify an event, use `event_id`.',
       event_id:
         'Identifies the event. Retries and replays keep it, so consumers can drop duplicates by it. The default begins with the time at which it was made. Without the optional migration `0008-less-wal`, the default is a random UUID.',
       topic: 'Topic, 1 to 255 bytes.',

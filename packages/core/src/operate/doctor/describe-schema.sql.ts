@@ -9,13 +9,13 @@ export interface SchemaObject {
   readonly name: string
   /**
    * A table: `p` for permanent or `u` for unlogged. A column: its type, with `!` if it is not null. An index: its keys. A
-   * function: its body.
+   * function: its body. A trigger: `deferred` if it runs at the commit.
    */
   readonly definition: string
   /** The predicate of an index. */
   readonly predicate: string | null
   readonly unique: boolean
-  /** False for an unfinished index, for a check that older rows may violate, and for a disabled trigger. */
+  /** False for an unfinished index, for a check that older rows may violate, for a disabled trigger, and for a function whose owner is not the owner of the events. */
   readonly valid: boolean
 }
 
@@ -27,7 +27,7 @@ export interface SchemaObject {
 export function describeSchemaStatement(names: Names): Statement {
   return {
     text: `with outbox_schema as (select oid from pg_namespace where nspname = $1),
-tables as (select oid, relname, relpersistence from pg_class where relnamespace in (select oid from outbox_schema) and relkind in ('r', 'p'))
+tables as (select oid, relname, relpersistence, relowner from pg_class where relnamespace in (select oid from outbox_schema) and relkind in ('r', 'p'))
 select 'table', relname, relname, relpersistence::text, null, false, true from tables
 union all select 'column', relname, attname, typname || case when attnotnull then '!' else '' end, null, false, true
   from tables join pg_attribute on attrelid = tables.oid join pg_type on pg_type.oid = atttypid where attnum > 0 and not attisdropped
@@ -36,8 +36,9 @@ union all select 'index', tables.relname, indexes.relname,
     pg_get_expr(indpred, indrelid), indisunique, indisvalid and indisready and indislive
   from tables join pg_index on indrelid = tables.oid join pg_class indexes on indexes.oid = indexrelid
 union all select 'check', relname, conname, '', null, false, convalidated from tables join pg_constraint on conrelid = tables.oid where contype = 'c'
-union all select 'trigger', relname, tgname, '', null, false, tgenabled in ('O', 'A') from tables join pg_trigger on tgrelid = tables.oid where not tgisinternal
-union all select 'function', null, proname, prosrc, null, false, true from pg_proc where pronamespace in (select oid from outbox_schema)`,
+union all select 'trigger', relname, tgname, case when tginitdeferred then 'deferred' end, null, false, tgenabled in ('O', 'A') from tables join pg_trigger on tgrelid = tables.oid where not tgisinternal
+union all select 'function', null, proname, prosrc, null, false, proowner in (select relowner from tables where relname = 'events')
+  from pg_proc where pronamespace in (select oid from outbox_schema)`,
     values: [names.schema],
   }
 }

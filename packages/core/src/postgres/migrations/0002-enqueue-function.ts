@@ -44,14 +44,21 @@ begin
   end loop;
 end
 `)}`,
-    `create function ${names.quotedSchema}.enqueue(
+    enqueueSql(names),
+  ],
+  again: (names: Names) => enqueueFunction.statements(names).map(orReplace),
+}
+
+/** A later step creates this function again, with more statements at its beginning. */
+export function enqueueSql(names: Names, firstStatements = ''): string {
+  return `create function ${names.quotedSchema}.enqueue(
   topic text, key text default null, payload jsonb default null, type text default null,
   headers jsonb default '{}', available_at timestamptz default null, ordering text default null
 ) returns bigint language plpgsql set search_path = pg_catalog, pg_temp as ${quoteBody(`
 declare
   new_id bigint;
 begin
-  if (select s.serialize_writes from ${names.table('settings')} s) then
+${firstStatements}  if (select s.serialize_writes from ${names.table('settings')} s) then
     perform ${names.quotedSchema}.lock_keys(array[$1], array[$2], array[$7]);
   end if;
   insert into ${names.table('events')} (topic, key, payload, type, headers, status, available_at, ready_at, ordering)
@@ -61,7 +68,5 @@ begin
   returning id into new_id;
   return new_id;
 end
-`)}`,
-  ],
-  again: (names: Names) => enqueueFunction.statements(names).map(orReplace),
+`)}`
 }

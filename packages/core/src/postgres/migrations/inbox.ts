@@ -1,5 +1,6 @@
 import { type Names, quoteBody, quoteLiteral } from '../schema/names.ts'
 import { inboxStep } from '../schema/schemas.sql.ts'
+import { withoutCommitOrderSql } from './0009-commit-order.ts'
 import type { Migration } from './migration.ts'
 
 /**
@@ -26,4 +27,5 @@ end
     `create or replace trigger remember_discarded after delete on ${names.table('events')}
 for each row when (old.status <> 'published') execute function ${names.quotedSchema}.remember_discarded()`,
   ],
+  again: (names: Names) => [...withoutCommitOrderSql(names), ...inbox.statements(names)],
 }
