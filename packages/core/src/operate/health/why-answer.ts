@@ -6,7 +6,7 @@
  * - `ready`: it is pending, nothing in the database blocks it, and a live relay serves its key.
  * - `retrying`: it failed, and its key waits for its next attempt.
  * - `blocked`: an earlier event of its key is retrying or held.
- * - `held`: out of attempts or permanently rejected, and it blocks its key (`onExhausted: 'block'`).
+ * - `held`: out of attempts or permanently rejected, and it blocks its key.
  * - `failed`: out of attempts or permanently rejected, and its key continued without it.
  * - `scheduled`: its time has not come.
  * - `paused`: an operator paused its topic or its key.

@@ -5,7 +5,16 @@ import { isErased, mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
 import type { Released } from '../../actions/consequences.sql.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { rowsIn, sum, total, type VerdictFacts } from '../facts.ts'
-import { eventName, lastError, time, times, toRequeue, toRequeueGroup, wouldBeEmpty } from '../phrases.ts'
+import {
+  blocksNothing,
+  eventName,
+  lastError,
+  time,
+  times,
+  toRequeue,
+  toRequeueGroup,
+  wouldBeEmpty,
+} from '../phrases.ts'
 import type { Judged } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
@@ -18,12 +27,14 @@ export function held(facts: VerdictFacts): Judged | undefined {
   const behind = sum(keys.map((key) => key.behind))
   const isOne = count === 1 && !counted.more.held
   const how = isOne ? toRequeue(first, terms) : toRequeueGroup(first, facts)
+  const isBlocking = count > keys.length || !keys.every(({ blockedBy }) => blocksNothing(blockedBy))
+  const events = capital(amount(count, counted.more.held ? 'at least' : 'exactly', 'held event'))
   return {
     cause: 'held',
     severity: 'critical',
     sentence: isOne
-      ? `${capital(eventName(first))} failed, and is held: it blocks its key.`
-      : capital(`${amount(count, counted.more.held ? 'at least' : 'exactly', 'held event')} block their keys.`),
+      ? `${capital(eventName(first))} failed, and is held${isBlocking ? ': it blocks its key' : ''}.`
+      : `${events} ${isBlocking ? 'block their keys' : 'wait for an operator'}.`,
     // An event already blocks its key while it is retrying, so the time does not start again when it becomes held.
     sinceMs: Math.min(...keys.map(({ blockedBy }) => blockedBy.readyAtMs)),
     error: first.lastError,
@@ -32,7 +43,9 @@ export function held(facts: VerdictFacts): Judged | undefined {
     check: 'stopped-lanes',
     entries: [
       {
-        what: `${plural(keys.length, 'key is blocked by a held event', 'keys are blocked by held events')}, with ${plural(behind, 'event')} waiting behind.`,
+        ...(isBlocking && {
+          what: `${plural(keys.length, 'key is blocked by a held event', 'keys are blocked by held events')}, with ${plural(behind, 'event')} waiting behind.`,
+        }),
         evidence: { lanes: keys.length, behind, first: first.id },
         commands: [commandFor(terms, 'blocked'), commandFor(terms, 'why', { eventId: first.eventId })],
       },
@@ -43,9 +56,10 @@ export function held(facts: VerdictFacts): Judged | undefined {
 export function whyHeld(event: EventFacts, released: Released | undefined, terms: Vocabulary): WhyAnswer {
   const { events: count = 0, atLeast = false } = released ?? {}
   const behind = count === 0 ? '' : `, with ${atLeast ? 'at least ' : ''}${plural(count, 'event')} behind it`
+  const effect = blocksNothing(event) ? 'is held' : `has blocked its key since ${time(event.readyAtMs)}${behind}`
   return {
     state: 'held',
-    sentence: `It failed ${times(event.attempts)} and has blocked its key since ${time(event.readyAtMs)}${behind}. Last error: ${lastError(event)}`,
+    sentence: `It failed ${times(event.attempts)} and ${effect}. Last error: ${lastError(event)}`,
     action: isErased(event) ? wouldBeEmpty : toRequeue(event, terms),
   }
 }

@@ -2,7 +2,7 @@ import { capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts
 import { amount, plural } from '../../../kit/wording.ts'
 import type { EventFacts, FailureFacts, LineFacts, OwnerFacts } from '../../inspect/event-facts.sql.ts'
 import { exampleOf, rowsIn, total, type VerdictFacts } from '../facts.ts'
-import { eventName, inSpan, lastError, times, toRetryNow, whyCommand } from '../phrases.ts'
+import { blocksNothing, eventName, inSpan, lastError, times, toRetryNow, whyCommand } from '../phrases.ts'
 import { type DoctorEntry, type Judged, severityOf, waitedTooLong } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 import { whyBlocked } from './blocked.ts'
@@ -40,7 +40,7 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
     cause: 'retrying',
     severity: severityOf(forMs),
     sentence: isOne
-      ? `${subject} is retrying, and blocks its key.`
+      ? `${subject} is retrying${first !== undefined && blocksNothing(first) ? '' : ', and blocks its key'}.`
       : capital(`${amount(count, counted.more.inLine ? 'at least' : 'exactly', 'retrying event')} block their keys.`),
     sinceMs: nowMs - forMs,
     error: example?.lastError ?? uncounted?.cause ?? null,
