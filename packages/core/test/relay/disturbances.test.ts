@@ -129,7 +129,7 @@ describe('a relay', () => {
     expect(relay.health().observerFault).toEqual(new Error('a bug in an observer'))
     await relay.drain()
     await relay.stop()
-    expect(await fixture.states()).toEqual({ failed: 1, published: 1 })
+    expect(await fixture.states()).toEqual({ held: 1, published: 1 })
   })
 
   it('polls only now and then for due events that are locked', async () => {

@@ -72,7 +72,7 @@ describe('the options of a relay', () => {
       backoffMinMs: 1000,
       backoffMaxMs: 60_000,
       maxAttempts: 10,
-      onExhausted: 'skip',
+      onExhausted: 'block',
       breakerMinMs: 100,
       breakerMaxMs: 1000,
       listen: true,

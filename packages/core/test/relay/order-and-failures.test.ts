@@ -38,6 +38,16 @@ describe('order', () => {
     expect(fixture.delivered).toEqual(['1', '2'])
   })
 
+  it('publishes no payment without the order that the broker has refused', async () => {
+    await using fixture = await outboxFixture(({ type }) =>
+      type === 'placed' ? { kind: 'permanent', cause: 'too large' } : undefined,
+    )
+    await fixture.enqueue({ type: 'placed', payload: 'placed' }, { payload: 'paid' }, { key: '8', payload: 'other' })
+    await fixture.relay().drain()
+    expect(fixture.delivered).toEqual(['other'])
+    expect(await fixture.states()).toEqual({ held: 1, pending: 1, published: 1 })
+  })
+
   it('lets neither a scheduled nor a failed event block its key', async () => {
     await using fixture = await outboxFixture((event) =>
       event.headers['poison'] === 'true' ? { kind: 'permanent', cause: 'never' } : undefined,
@@ -47,7 +57,7 @@ describe('order', () => {
       { payload: 'poison', headers: { poison: true } },
       { payload: 'now' },
     )
-    await fixture.relay().drain()
+    await fixture.relay({ onExhausted: 'skip' }).drain()
     expect(fixture.delivered).toEqual(['now'])
     expect(await fixture.states()).toEqual({ scheduled: 1, failed: 1, published: 1 })
   })
@@ -142,6 +152,7 @@ describe('failures', () => {
     await using relay = fixture.relay({
       ...quick,
       maxAttempts: 3,
+      onExhausted: 'skip',
       onFailed: (event, cause) => void told.push([event.key, event.attempts, cause]),
     })
     await relay.start()
@@ -207,7 +218,7 @@ describe('failures', () => {
     await fixture.enqueue({ key: 'bad', payload: 'bad' }, { key: 'good', payload: 'good' })
     await using relay = fixture.relay({ ...quick, maxAttempts: 2 })
     await relay.start()
-    await expect.poll(() => fixture.states()).toEqual({ failed: 1, published: 1 })
+    await expect.poll(() => fixture.states()).toEqual({ held: 1, published: 1 })
     expect(fixture.delivered).toEqual(['good'])
   })
 
@@ -223,6 +234,6 @@ describe('failures', () => {
     await fixture.enqueue({ key: 'bad', payload: 'x' })
     await fixture.relay().drain()
     expect(calls).toBe(0)
-    expect(await fixture.states()).toEqual({ failed: 1 })
+    expect(await fixture.states()).toEqual({ held: 1 })
   })
 })

@@ -16,6 +16,6 @@ const profile = z.object({ user: z.string() }).nullable()
 export const shop = defineEvents({
   'order.placed': { topic: 'orders', schema: placed, key: (order) => order.id },
   'order.paid': { topic: 'orders', schema: paid, key: (payment) => payment.order },
-  stock: { schema: stock, key: () => null },
-  profiles: { schema: profile, key: ({ user }) => user },
+  stock: { topic: 'stock', schema: stock, key: () => null },
+  profiles: { topic: 'profiles', schema: profile, key: ({ user }) => user },
 })

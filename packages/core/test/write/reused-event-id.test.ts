@@ -4,31 +4,35 @@ import { createOutbox, fromPg } from '../../src/index.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 
 const pool = new pg.Pool({ connectionString: await freshOutbox() })
-afterAll(() => pool.end())
+const outbox = createOutbox({ client: fromPg(pool) })
+afterAll(() => outbox.close().then(() => pool.end()))
 
-/** Enqueues a payment, and then an event of this type with the same id and payload. Returns the warnings. */
-async function warningsOfRepeat(type: string, role = 'none'): Promise<string[]> {
-  const warnings: string[] = []
-  const logger = { ...console, warn: (...line: unknown[]) => warnings.push(JSON.stringify(line)) }
-  const outbox = createOutbox({ client: fromPg(pool), logger })
-  const event = { topic: 'orders', key: 7, type: 'order.paid', payload: { id: 7 }, eventId: crypto.randomUUID() }
-  await outbox.transaction(async (tx) => {
-    await tx.query(`set local role ${role}`)
-    await outbox.enqueue(tx, event)
-    expect(await outbox.enqueue(tx, { ...event, type })).toMatchObject({ duplicate: true })
-  })
-  await outbox.close()
-  return warnings
-}
+const paid = () => ({ topic: 'orders', key: 7, type: 'order.paid', payload: { id: 7 }, eventId: crypto.randomUUID() })
 
-it('a duplicate is logged only if it has another type than the stored event', async () => {
-  expect(await warningsOfRepeat('order.paid')).toEqual([])
-  expect(await warningsOfRepeat('order.refunded')).toEqual([expect.stringMatching(/order\.refunded.*order\.paid/)])
+it.each(['order.shipped', undefined])(
+  'an event of the type %s with the id of a payment is a conflict',
+  async (type) => {
+    const { type: first, ...event } = paid()
+    const request = outbox.transaction(async (tx) => {
+      await outbox.enqueue(tx, { ...event, type: first })
+      await outbox.enqueue(tx, { ...event, ...(type && { type }) })
+    })
+    await expect(request).rejects.toMatchObject({ code: 'EVENT_ID_CONFLICT' })
+  },
+)
+
+it('two types that share an id in one call are a conflict', async () => {
+  const event = paid()
+  const request = outbox.transaction((tx) => outbox.enqueue(tx, [event, { ...event, type: 'order.shipped' }]))
+  await expect(request).rejects.toMatchObject({ code: 'EVENT_ID_CONFLICT' })
 })
 
-it('a writer that may not read the types can still repeat an event', async () => {
-  const role = `writer_${crypto.randomUUID().slice(0, 8)}`
-  await pool.query(`create role ${role}; grant usage on schema outbox to ${role}; grant select on outbox.settings to ${role};
-    grant insert, select (id, event_id, topic, key, payload) on outbox.events to ${role}`)
-  expect(await warningsOfRepeat('order.paid', role)).toEqual([])
+it("the same type is a duplicate, and so is a renamed type with onDuplicate: 'ignore'", async () => {
+  const event = paid()
+  const results = await outbox.transaction(async (tx) => [
+    await outbox.enqueue(tx, event),
+    await outbox.enqueue(tx, event),
+    await outbox.enqueue(tx, { ...event, type: 'order.settled' }, { onDuplicate: 'ignore' }),
+  ])
+  expect(results.map(({ duplicate }) => duplicate)).toEqual([false, true, true])
 })

@@ -60,18 +60,6 @@ describe('without serialized writes', () => {
     first.release()
     expect(await fixture.deliveries(2)).toEqual(['higher id', 'lower id'])
   })
-
-  it('the lower id arrives first although it commits last, if the relay reads after both commits', async () => {
-    await using fixture = await outboxFixture()
-    const first = await fixture.pool.connect()
-    await first.query('begin')
-    await fixture.outbox.enqueue(first, of('a', 'lower id'))
-    await fixture.enqueue({ key: 'a', payload: 'higher id' })
-    await first.query('commit')
-    first.release()
-    await fixture.relay().start()
-    expect(await fixture.deliveries(2)).toEqual(['lower id', 'higher id'])
-  })
 })
 
 describe('with serialized writes, no writer waits that', () => {

@@ -102,62 +102,28 @@ describe('with a registry', () => {
   })
 })
 
-describe('types that may need one topic', () => {
-  interface Case {
-    readonly names: readonly string[]
-    /** The topic in the definition of each type. */
-    readonly own?: readonly string[]
-    readonly options?: { topic: string }
-    readonly inCall?: { topic: string }
-    readonly key?: string | null
-  }
-  const names = ['order.placed', 'order.paid']
+describe('the topics of several types', () => {
+  const definition = (topic?: string) => ({ schema: z.int(), key: () => '7', ...(topic && { topic }) })
 
-  /** Writes each type through two outboxes that share their definitions. */
-  async function write({ names, own = [], options, inCall, key = '7' }: Case): Promise<string[]> {
-    const lines: string[] = []
-    const logger = { warn: (line: string) => lines.push(line), error: (line: string) => lines.push(line) }
-    const definition = (topic: string | undefined) => ({ schema: z.int(), key: () => key, ...(topic && { topic }) })
-    const events = defineEvents(Object.fromEntries(names.map((name, at) => [name, definition(own[at])])), options)
-    const inputs = names.map((type) => ({ type, payload: 1, ...inCall }))
-    for (let round = 0; round < 2; round++) {
-      await using writer = createOutbox({ client: fromPg(pool), events, logger })
-      await writer.transaction((tx) => writer.enqueue(tx, inputs))
-    }
-    return lines
-  }
-
-  it('get the topic of defineEvents, unless they set their own', async () => {
-    await write({ names: ['user.created', ...names], own: ['users'], options: { topic: 'orders' } })
-    expect((await rows()).slice(-3)).toMatchObject([{ topic: 'users' }, { topic: 'orders' }, { topic: 'orders' }])
+  it('are the topic of defineEvents, unless a type sets its own', async () => {
+    const events = defineEvents({ created: definition('users'), placed: definition() }, { topic: 'orders' })
+    await using writer = createOutbox({ client: fromPg(pool), events })
+    await writer.transaction((tx) =>
+      writer.enqueue(tx, [
+        { type: 'created', payload: 1 },
+        { type: 'placed', payload: 1 },
+      ]),
+    )
+    expect((await rows()).slice(-2)).toMatchObject([{ topic: 'users' }, { topic: 'orders' }])
   })
 
-  it.each<Case>([
-    { names },
-    { names, own: ['orders'] },
-    { names: ['order.placed', 'order.item.added'] },
-    { names: ['OrderPlaced', 'OrderPaid'] },
-    { names: ['ORDER_PLACED', 'ORDER_PAID'] },
-    { names: ['order-placed', 'order:paid'] },
-    { names: ['com.shop.order.placed.v1', 'com.shop.order.paid.v2'] },
-  ])('cause one notice if only the default separates them: %j', async (given) => {
-    const lines = await write(given)
-    expect(lines).toEqual([expect.stringContaining('same topic and key')])
-    for (const name of given.names) expect(lines[0]).toContain(name)
-  })
-
-  it.each<Case>([
-    { names, options: { topic: 'orders' } },
-    { names, inCall: { topic: 'orders' } },
-    { names, own: names },
-    { names, own: ['order.paid'] },
-    { names, key: null },
-    { names: ['orders', 'users'] },
-    { names: ['order.placed', 'orderbook.opened'] },
-    { names: ['com.shop.order.placed', 'com.shop.user.created'] },
-  ])('cause no notice if they share a topic, are unrelated or are separate on purpose: %j', async (given) => {
-    expect(await write(given)).toEqual([])
-  })
+  it.each([undefined, 'orders'])(
+    'must all be set, because a payment would overtake its order of the topic %s',
+    (topic) => {
+      const events = defineEvents({ 'order.placed': definition(topic), 'payment.received': definition() })
+      expect(() => createOutbox({ client: fromPg(pool), events })).toThrow(/has no topic for .*payment\.received/)
+    },
+  )
 })
 
 describe('the types of enqueue', () => {

@@ -202,17 +202,18 @@ describe('a schema', () => {
     expect((await registry.decode(event)).payload).toEqual({ total: 25, currency: 'EUR' })
   })
 
-  it.each([
-    ['turns euros into cents', z.number().transform((euros) => 100 * euros), 1],
-    ['changes nothing', z.number(), 0],
-  ])('that %s is accepted with a serializer, and gets one warning only for a change', async (_, total, count) => {
-    const registry = defineEvents({ placed: { schema: z.object({ total }), key: () => null } })
-    const warnings: string[] = []
+  it('that turns euros into cents is refused beside a serializer too, which may add a field', async () => {
+    const registryOf = (total: z.ZodType<number, number>) =>
+      defineEvents({ placed: { schema: z.object({ total }), key: () => null } })
     let sentAt = 0
     const serialize = (payload: unknown): string => JSON.stringify({ ...(payload as object), sentAt: sentAt++ })
-    const options = { ...limits, serialize, notice: (text: string) => void warnings.push(text) }
-    for (const euros of [12.5, 7]) await written({ type: 'placed', payload: { total: euros } }, registry, options)
-    expect(warnings).toEqual(Array(count).fill(expect.stringContaining('schema of placed changes its own result')))
+    const [event, options] = [
+      { type: 'placed', payload: { total: 25 } },
+      { ...limits, serialize },
+    ]
+    await written(event, registryOf(z.number()), options)
+    const error = await refused(event, registryOf(z.number().transform((euros) => 100 * euros)), options)
+    expect(error.message).toContain('schema of placed changes its own result')
   })
 
   it('of bytes receives them unchanged', async () => {

@@ -6,30 +6,39 @@ import { deliver } from '../../../src/entries/testing.ts'
 import { fromSequelize } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { clientPromises } from './client-promises.ts'
+import type { Library } from './library.ts'
+
+function open(url: string, max: number): Promise<Library> {
+  const sequelize = new Sequelize(url, { logging: false, pool: { max } })
+  const fields = { id: { type: DataTypes.BIGINT, primaryKey: true } }
+  const orders = sequelize.define('order', fields, { tableName: 'orders', timestamps: false })
+  return Promise.resolve({
+    client: fromSequelize(sequelize),
+    db: sequelize,
+    begin: (work) => sequelize.transaction((transaction) => work(transaction)),
+    insertOrder: (tx, id) => orders.create({ id }, { transaction: tx as Transaction }),
+    run: (tx, text) => sequelize.query(text, { transaction: tx as Transaction }),
+    outside: { sequelize: ['NOT_A_TRANSACTION', sequelize] },
+    close: () => sequelize.close(),
+  })
+}
 
 clientPromises(
   'Sequelize',
   {
     sessions: 'own',
+    withHook: (hook) => async (url, max) => {
+      const library = await open(url, max)
+      const sequelize = library.db as Sequelize
+      sequelize.addHook('beforeQuery', async () => void (await hook()))
+      return library
+    },
     savepoints: (tx, work) =>
       sequelizeOf(tx).transaction({ transaction: tx as Transaction }, (transaction) => work(transaction)),
     ends: { committed: (tx) => (tx as Transaction).commit(), undone: (tx) => (tx as Transaction).rollback() },
     isUnguarded: true,
   },
-  (url, max) => {
-    const sequelize = new Sequelize(url, { logging: false, pool: { max } })
-    const fields = { id: { type: DataTypes.BIGINT, primaryKey: true } }
-    const orders = sequelize.define('order', fields, { tableName: 'orders', timestamps: false })
-    return Promise.resolve({
-      client: fromSequelize(sequelize),
-      db: sequelize,
-      begin: (work) => sequelize.transaction((transaction) => work(transaction)),
-      insertOrder: (tx, id) => orders.create({ id }, { transaction: tx as Transaction }),
-      run: (tx, text) => sequelize.query(text, { transaction: tx as Transaction }),
-      outside: { sequelize: ['NOT_A_TRANSACTION', sequelize] },
-      close: () => sequelize.close(),
-    })
-  },
+  open,
 )
 
 function sequelizeOf(tx: unknown): Sequelize {

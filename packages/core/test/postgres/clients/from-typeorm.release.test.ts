@@ -37,6 +37,11 @@ clientPromises(
   'TypeORM',
   {
     sessions: 'own',
+    withHook: (hook) => async (url, max) => {
+      const library = await open(url, max)
+      library.db.subscribers.push({ beforeQuery: hook })
+      return library
+    },
     openStream: async (tx) =>
       (await runnerOf(tx).stream('select generate_series(1, 5000)'))[Symbol.asyncIterator]().next(),
     savepoints: (tx, work) => inside(tx).transaction((inner) => work(inner)),

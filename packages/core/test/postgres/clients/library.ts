@@ -41,6 +41,8 @@ export interface Features {
   readonly detour?: (tx: unknown) => () => PromiseLike<unknown>
   /** Reads the first row of a long stream, and leaves it open. */
   readonly openStream?: (tx: unknown) => Promise<unknown>
+  /** Opens the library with a hook of the application, which the library awaits before it sends a statement. */
+  readonly withHook?: (hook: () => Promise<unknown>) => OpenLibrary
   /** Whether it opens its own sessions, or another client must. */
   readonly sessions: 'own' | 'lent'
 }

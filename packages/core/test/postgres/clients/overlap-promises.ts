@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { z } from 'zod'
 import { createOutbox, defineEvents, type EventInput, type Outbox } from '../../../src/index.ts'
+import { sqlState } from '../../../src/postgres/connection/sql-state.ts'
 import { gate } from '../../support/gate.ts'
 import { event, type Features, type OpenLibrary, openShop, type Shop } from './library.ts'
 
@@ -32,7 +33,7 @@ async function takePayloads(shop: Shop): Promise<unknown[]> {
 }
 
 /** Calls of `enqueue` that overlap, in one transaction of the library or in the transactions of several requests. */
-export function overlapPromises(open: OpenLibrary, { savepoints }: Features): void {
+export function overlapPromises(open: OpenLibrary, { savepoints, withHook }: Features): void {
   let shop: Shop
   let serialized: Outbox
   let injected: unknown
@@ -86,6 +87,40 @@ export function overlapPromises(open: OpenLibrary, { savepoints }: Features): vo
     expect(await takePayloads(shop)).toEqual([...payloads, ...payloads, ...payloads])
   })
 
+  if (withHook !== undefined)
+    it.each([false, true])(
+      'a hook of the application does not change their order, with serializeWrites: %s',
+      async (serializeWrites) => {
+        let statements = 0
+        // Every other statement waits for a round trip on another connection, so the next statement could pass it.
+        await using hooked = await openShop(withHook(async () => statements++ % 2 === 0 && shop.admin.query('select')))
+        await using outbox = createOutbox({ client: hooked.library.client, serializeWrites })
+        const payloads = [1, 2, 3, 4, 5, 6]
+        async function enqueueAll(tx: unknown): Promise<void> {
+          await Promise.all(payloads.map((payload) => outbox.enqueue(tx, { ...event, payload })))
+        }
+        await hooked.library.begin(enqueueAll)
+        await outbox.transaction(hooked.library.db, enqueueAll)
+        expect(statements).toBeGreaterThan(2 * payloads.length)
+        expect(await takePayloads(hooked)).toEqual([...payloads, ...payloads])
+      },
+    )
+
+  it('if the first call meets a deadlock, the application gets that error, so that it can retry', async () => {
+    await using own = await openShop(open)
+    await own.admin.query(`create function deadlock() returns trigger language plpgsql as 'begin raise deadlock_detected; end';
+      create trigger deadlock before insert on outbox.events for each row execute function deadlock()`)
+    let first: unknown
+    const request = own.library.begin(async (tx) => {
+      const calls = [1, 2, 3].map((payload) => own.outbox.enqueue(tx, { ...event, payload }))
+      first = await Promise.all(calls).catch((error: unknown) => error)
+      await Promise.allSettled(calls)
+      throw reason
+    })
+    await expect(request).rejects.toThrow()
+    expect(sqlState(first)).toBe('40P01')
+  })
+
   it('a call that waits for its key holds up no other request behind one injected object', {
     timeout: 20_000,
   }, async () => {
@@ -95,6 +130,23 @@ export function overlapPromises(open: OpenLibrary, { savepoints }: Features): vo
     )
     expect(ends).toEqual(['fulfilled', 'fulfilled'])
     expect(await takePayloads(shop)).toEqual(['held', 'other key', 'held again', 'waited', 'followed'])
+  })
+
+  it('a call that waits for its event id holds up no other request behind one injected object', {
+    timeout: 20_000,
+  }, async () => {
+    const repeated = { ...event, eventId: crypto.randomUUID(), payload: 'repeated' }
+    const waiters = `from pg_stat_activity where datname = current_database() and wait_event = 'transactionid'`
+    onTestFinished(async () => void (await shop.admin.query(`select pg_cancel_backend(pid) ${waiters}`)))
+    let second: Promise<unknown> | undefined
+    await request(async () => {
+      await shop.outbox.enqueue(injected, repeated)
+      second = current.exit(() => request(() => shop.outbox.enqueue(injected, repeated)))
+      await expect.poll(async () => (await shop.admin.query(`select ${waiters}`)).rowCount).toBe(1)
+      await shop.outbox.enqueue(injected, { ...event, payload: 'next' })
+    })
+    await second
+    expect(await takePayloads(shop)).toEqual(['repeated', 'next'])
   })
 
   it('a refused call rejects although another request waits for its key behind one injected object', {

@@ -49,7 +49,7 @@ describe('the last failure of an event', () => {
           }),
       },
     )
-    await using relay = fixture.relay(unswept)
+    await using relay = fixture.relay({ ...unswept, onExhausted: 'skip' })
     await relay.start()
     await fixture.enqueue({ payload: 'poison', headers: { poison: true } }, { payload: 'next' })
     await storing.reached

@@ -52,7 +52,7 @@ describe('an event of a slot whose owners crashed', () => {
       `update outbox.slots set crashes = 5, suspicions = (
          select jsonb_build_object(event_id, 3) from outbox.events where payload = 'deadly')`,
     )
-    await fixture.relay().drain()
+    await fixture.relay({ onExhausted: 'skip' }).drain()
     expect(fixture.delivered).toEqual(['behind it'])
     const { rows } = await fixture.pool.query<{ error: string }>(
       "select last_error error from outbox.events where status = 'failed'",

@@ -1,11 +1,14 @@
 import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { createInbox, fromPg } from '../../../src/index.ts'
-import { awaitStandbyStatement, hasStandbyStatement } from '../../../src/postgres/connection/standby.sql.ts'
+import { diagnose } from '../../../src/entries/doctor.ts'
+import { relayMany } from '../../../src/entries/many.ts'
+import { createInbox, createOutbox, fromPg } from '../../../src/index.ts'
+import { awaitStandbyStatement, standbyStatement } from '../../../src/postgres/connection/standby.sql.ts'
 import { type AbsentStandby, absentStandby, commitLocally } from '../../support/absent-standby.ts'
 import { aroundStatements } from '../../support/around-statements.ts'
 import { message } from '../../support/consumer-fixture.ts'
+import { testPublisher } from '../../support/test-publisher.ts'
 
 let standby: AbsentStandby
 beforeAll(async () => {
@@ -40,6 +43,26 @@ describe('a restart makes a commit visible that the synchronous standby never go
     await standby.comeBack()
     expect(await fixture.deliveries(1)).toContain('unconfirmed')
   })
+
+  it.for(['relay', 'relayMany'])(
+    'a %s that starts afterwards publishes it only when the standby is back',
+    async (kind) => {
+      const fixture = await standby.anOutbox()
+      await fixture.relay().drain()
+      await standby.leave()
+      await commitLocally(fixture.pool, `select outbox.enqueue('orders', 'a')`)
+      let published = 0
+      const publisher = testPublisher((run) => ((published += run.length), { acknowledged: run.length }))
+      const outboxes = [{ client: fromPg(fixture.pool), schema: 'outbox' }]
+      const relay = kind === 'relay' ? fixture.relay({ publisher }) : relayMany({ outboxes, publisher })
+      onTestFinished(() => standby.comeBack().then(() => relay.stop()))
+      await relay.start()
+      await expect.poll(async () => published > 0 || (await standby.waiting()) === 1).toBe(true)
+      expect(published).toBe(0)
+      await standby.comeBack()
+      await expect.poll(() => published).toBe(1)
+    },
+  )
 
   it.for(['on', 'off'])(
     'a replica with synchronous_commit = %s acknowledges the duplicate of that message only when the standby is back',
@@ -108,11 +131,13 @@ describe('the wait for the standby', () => {
     const fixture = await standby.anInbox()
     let waits = 0
     const client = aroundStatements(fromPg(fixture.pool), (statement, run) => {
-      waits += Number(statement.text === hasStandbyStatement.text)
+      waits += Number(statement.text === standbyStatement().text)
       return run()
     })
     const replica = await fixture.started({ client })
     const [first, second] = [message('a1'), message('a2')]
+    await replica.drain()
+    waits = 0
     await replica.store([first])
     await replica.store([first, second])
     expect(waits).toBe(0)
@@ -123,18 +148,27 @@ describe('the wait for the standby', () => {
   it.for([
     ['without_plpgsql', 'usage on language plpgsql'],
     ['without_messages', 'execute on function pg_logical_emit_message(boolean, text, text, boolean)'],
-  ])('is left out for the role %s, which would otherwise stall', async ([role = '', right]) => {
-    const fixture = await standby.anInbox()
+  ])('needs a right that the role %s lacks, which is refused with a grant that works', async ([role = '', right]) => {
+    const fixture = await standby.anOutbox()
     await fixture.pool.query(`revoke ${right} from public; create role ${role};
-      grant all on schema inbox_billing to ${role}; grant all on all tables in schema inbox_billing to ${role}`)
-    const replica = await fixture.started({ client: fromPg(poolOf(fixture.url, `-c role=${role}`)) })
-    onTestFinished(() => replica.stop({ graceMs: 0 }))
-    const first = message('a1')
-    await replica.store([first])
-    await replica.drain()
+      grant all on schema outbox to ${role}; grant all on all tables in schema outbox to ${role}`)
+    const client = fromPg(poolOf(fixture.url, `-c role=${role}`))
+    await using outbox = createOutbox({ client })
+    const claim = { consumer: 'billing', eventId: randomUUID() }
+    const process = () => outbox.transaction((tx) => createInbox({ client }).processOnce(tx, claim, () => undefined))
+    const relay = () => outbox.relay({ publisher: testPublisher((run) => ({ acknowledged: run.length })) })
+    await process()
     await standby.leave()
-    void replica.store([first]).catch(() => undefined)
-    await expect.poll(() => replica.health().receiver.cause ?? replica.counts().duplicates).toBe(1)
+    const denied = { code: 'SCHEMA_DENIED', message: expect.stringContaining(`to ${role};`) as string }
+    await expect(relay().drain()).rejects.toMatchObject(denied)
+    await expect(process()).rejects.toMatchObject(denied)
+    const { findings } = await diagnose({ client: fromPg(fixture.pool), roles: [{ role, use: 'relay' }] })
+    const grants = findings.find(({ id, severity }) => id === 'rights' && severity === 'error')?.fix?.lines ?? []
+    await commitLocally(fixture.pool, grants.join(';'))
+    const started = relay()
+    await started.start()
+    await standby.comeBack()
+    await started.stop()
   })
 
   it('is kept for a role that has lost only rights which the wait does not use', async () => {
@@ -142,7 +176,11 @@ describe('the wait for the standby', () => {
     await poolOf(url).query(`create role with_few_rights; revoke select on pg_proc from public;
       revoke execute on function pg_logical_emit_message(boolean, text, bytea, boolean) from public`)
     await standby.leave()
-    expect((await poolOf(url, '-c role=with_few_rights').query(hasStandbyStatement.text)).rowCount).toBe(1)
+    const { rows } = await poolOf(url, '-c role=with_few_rights').query(
+      { text: standbyStatement().text, rowMode: 'array' },
+      [null],
+    )
+    expect(rows).toEqual([[null, null]])
   })
 
   it('locks no table, and writes nothing that logical replication passes on', async () => {
