@@ -1,10 +1,11 @@
 import type pg from 'pg'
 
-// The business table of a campaign, and a second witness next to the outbox. Neither depends on the library.
+// The business tables of a campaign, and a second witness next to the outbox. None of them depends on the library.
 
 const setupSql = `
 create schema chaos;
 create table chaos.bookings (tx text primary key, event_ids uuid[] not null, xid xid8 not null default pg_current_xact_id());
+create table chaos.versions (lane text primary key, version int not null default 1);
 create table chaos.revived (event_id uuid not null, status text not null, at timestamptz not null default clock_timestamp());
 create function chaos.note_revival() returns trigger language plpgsql as $$
 begin
@@ -19,9 +20,24 @@ export async function createBusinessTables(db: pg.Pool): Promise<void> {
   await db.query(setupSql)
 }
 
-/** The one business row of a transaction. */
+/** Inserts the one business row that shows whether a transaction has committed. */
 export async function book(tx: Pick<pg.ClientBase, 'query'>, name: string, eventIds: readonly string[]): Promise<void> {
   await tx.query('insert into chaos.bookings (tx, event_ids) values ($1, $2::uuid[])', [name, eventIds])
+}
+
+/**
+ * Updates the row of each lane, and returns the new versions. The rows stay locked until the transaction ends, so their versions
+ * have the order of the commits. All writers lock in the same order, and only once in a transaction, so they never deadlock.
+ */
+export async function updateRows(tx: pg.ClientBase, lanes: readonly string[]): Promise<Map<string, number>> {
+  // Without this limit, a writer behind a half-open connection would keep the rows of hot keys locked until the campaign ends.
+  await tx.query(`set local idle_in_transaction_session_timeout = '3s'`)
+  const { rows } = await tx.query<{ lane: string; version: number }>(
+    `insert into chaos.versions as old (lane) select distinct unnest($1::text[]) order by 1
+on conflict (lane) do update set version = old.version + 1 returning lane, version`,
+    [lanes],
+  )
+  return new Map(rows.map(({ lane, version }) => [lane, version]))
 }
 
 /** A committed transaction. */

@@ -18,7 +18,7 @@ export interface EventMix {
 
 /** An event of the mix, with the facts that its writer must remember. */
 export interface MixedEvent {
-  readonly input: EventInput & { readonly payload: Uint8Array }
+  readonly input: EventInput & { readonly eventId: string; readonly payload: Uint8Array }
   readonly lane: string
   /** Scheduled events have no position in the order of their lane. */
   readonly delayed: boolean

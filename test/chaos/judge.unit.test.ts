@@ -19,7 +19,6 @@ const moments: Record<string, { lane: string; sentAt: number; committedAt: numbe
 function event(eventId: string, change: Partial<LedgerEvent> = {}): LedgerEvent {
   const { lane = 'k', sentAt = 0 } = moments[eventId] ?? {}
   return {
-    id: '1',
     eventId,
     payload: `bytes of ${eventId}`,
     lane,
@@ -166,8 +165,32 @@ describe('the judge of order', () => {
     ])
   })
 
-  test('expects no order between events of overlapping transactions', () => {
-    expect(broken({ arrivals: arriving('ABCED') })).toEqual([])
+  const updating = (versions: Record<string, number>, change: Partial<LedgerTransaction> = {}): LedgerTransaction[] =>
+    written.map((name) => transaction(name, { events: [event(name, { version: versions[name] })], ...change }))
+
+  test.each([{}, { D: 1 }, { E: 1 }])(
+    'expects no order between overlapping transactions unless both update the row: %o',
+    (versions) => {
+      for (const order of ['ABCDE', 'ABCED'])
+        expect(broken({ transactions: updating(versions), arrivals: arriving(order) })).toEqual([])
+    },
+  )
+
+  test('expects overlapping transactions in the order of their updates, whichever of them enqueued first', () => {
+    const transactions = updating({ E: 1, D: 2 })
+    expect(broken({ transactions, arrivals: arriving('ABCED') })).toEqual([])
+    expect(broken({ transactions })).toEqual(['1 delivered before an earlier one: D before E (m)'])
+  })
+
+  test('expects the order of the updates across an event without an update, even if no writer knows of its commit', () => {
+    const transactions = updating({ A: 1, C: 2 }, { outcome: 'unknown', committedAt: null })
+    expect(broken({ transactions, arrivals: arriving('CBADE') })).toEqual([
+      '1 delivered before an earlier one: C before A (k)',
+    ])
+  })
+
+  test('reports an event once if it overtakes both an earlier commit and an earlier update', () => {
+    expect(judge(evidence({ transactions: updating({ B: 1, C: 2 }), arrivals: arriving('ACBDE') })).outOfOrder).toBe(1)
   })
 
   test('expects no event to wait for a commit that its writer does not know about', () => {
@@ -270,7 +293,9 @@ test('the judge reports events published by a stopped relay', () => {
 })
 
 test('the judge reports errors of writers that are not about the connection', () => {
-  expect(broken({ writerErrors: { ECONNRESET: 3, '57P01': 1, '25006': 2, 'timeout exceeded': 1 } })).toEqual([])
+  expect(
+    broken({ writerErrors: { ECONNRESET: 3, '57P01': 1, '25006': 2, '25P03': 1, 'timeout exceeded': 1 } }),
+  ).toEqual([])
   expect(broken({ writerErrors: { '40P01': 2, SCHEMA_MISSING: 1 } })).toEqual([
     '2 errors of writers that are not about the connection: 40P01 2 times, SCHEMA_MISSING 1 times',
   ])

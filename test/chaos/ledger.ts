@@ -2,8 +2,6 @@ import type { Placed } from './causal-order.ts'
 
 /** One event as its writer knows it. Times are in microseconds of the monotonic clock that all processes share. */
 export interface LedgerEvent extends Omit<Placed, 'tx' | 'committedAt'> {
-  /** Row id; after a failover it may belong to another event. */
-  readonly id: string
   /** Fingerprint of the enqueued payload. */
   readonly payload: string
   /** Scheduled events have no position in the order of their lane. */

@@ -17,10 +17,10 @@ export async function writeMarked({ db, writers }: Fixture, tx: string, header: 
   const event = { topic, key, eventId, payload: Buffer.from(tx), headers: { [header]: 'yes' } }
   await outbox.transaction(db, async (session) => {
     const sentAt = monotonicTime()
-    const { id } = await outbox.enqueue(session, event)
+    await outbox.enqueue(session, event)
     await book(session, tx, [eventId])
     const [payload, deadly] = [fingerprintOf(event.payload), header === deadlyHeader]
-    const events = [{ id, eventId, payload, lane, delayed: false, withdrawn: false, deadly, sentAt }]
+    const events = [{ eventId, payload, lane, delayed: false, withdrawn: false, deadly, sentAt }]
     writers.ledger.hear({ kind: 'committing', tx, events })
   })
   writers.ledger.hear({ kind: 'committed', tx, at: monotonicTime() })

@@ -6,8 +6,7 @@ import { Gate } from './gate.ts'
 
 export const topic = 'orders'
 const writerCount = 6
-const sharedKeys = 12
-export const keys = Array.from({ length: sharedKeys + writerCount }, (_, number) => `order-${number}`)
+export const keys = Array.from({ length: 18 }, (_, number) => `order-${number}`)
 
 /** The orders in which a transaction runs its statements. */
 const statementOrders = [
@@ -25,13 +24,11 @@ export function startWriters(outbox: Outbox<PgClient, PgPool | PgClient, ClientO
   const errors: string[] = []
   const stopping = new AbortController()
 
-  async function write(writer: number, changeId: string): Promise<void> {
+  async function write(changeId: string): Promise<void> {
     const draw = (what: string, limit: number): number => Math.floor(chance(seed, changeId, what) * limit)
     const statements = statementOrders[draw('order', statementOrders.length)] ?? statementOrders[0]
     const through = draw('through', 2) === 0 ? 'SQL' : 'TypeScript'
-    // An event that is enqueued before the row is locked keeps its order only if its key has a single writer.
-    const number = statements[0] === 'enqueue' ? sharedKeys + writer : draw('key', sharedKeys)
-    const key = keys[number] ?? ''
+    const key = keys[draw('key', keys.length)] ?? ''
     await outbox.transaction(async (tx) => {
       const run = {
         lock: () => tx.query('select from orders where key = $1 for update', [key]),
@@ -52,7 +49,7 @@ export function startWriters(outbox: Outbox<PgClient, PgPool | PgClient, ClientO
 
   const running = Array.from({ length: writerCount }, async (_, writer) => {
     for (let turn = 0; !stopping.signal.aborted; turn++) {
-      await write(writer, `${writer}-${turn}`).catch((error: unknown) => {
+      await write(`${writer}-${turn}`).catch((error: unknown) => {
         errors.push(error instanceof Error && 'code' in error ? String(error.code) : 'without a code')
       })
       await delay(60)

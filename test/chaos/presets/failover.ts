@@ -32,15 +32,8 @@ export const failoverPooler: Preset = {
 }
 
 /** A failover reuses ids, a restart does not. Without reused ids this campaign proves nothing. */
-function findNoReuse({ transactions }: Evidence): string[] {
-  const seen = new Map<string, string>()
-  for (const { events } of transactions) {
-    for (const { id, eventId } of events) {
-      if ((seen.get(id) ?? eventId) !== eventId) return []
-      seen.set(id, eventId)
-    }
-  }
-  return ['no id was used twice']
+function findNoReuse({ faults }: Evidence): string[] {
+  return faults.some(({ kind }) => kind === 'ids reused') ? [] : ['no id was used twice']
 }
 
 async function failOverAgainAndAgain(fixture: Fixture, until: AbortSignal): Promise<void> {
@@ -67,6 +60,10 @@ export async function failOver(fixture: Fixture): Promise<void> {
   // A relay leaves. The new server will not know that others own its slots since then.
   const leaver = relays.names.length > 1 ? random.pick(relays.names) : undefined
   await Promise.all([fallBehind(fixture), leaver === undefined ? undefined : relays.stop(leaver)])
+  const { rows } = await fixture.db.query<{ id: string; at: string }>(
+    'select max(id) id, now()::text at from outbox.events',
+  )
+  const [last] = rows
   const over = faults.begin('failover')
   say(`PostgreSQL dies, and the standby is promoted without the last ${lag} events`)
   await postgres.kill()
@@ -75,4 +72,10 @@ export async function failOver(fixture: Fixture): Promise<void> {
   over()
   // Long enough for the ids to be reused.
   await Promise.all([writers.written(lag), leaver === undefined ? undefined : relays.start()])
+  // The table is asked, because an event may get another id at its commit than the id that `enqueue` returned.
+  const reused = await fixture.db.query('select from outbox.events where id <= $1 and created_at > $2 limit 1', [
+    last?.id,
+    last?.at,
+  ])
+  if (reused.rowCount === 1) faults.strike('ids reused')
 }

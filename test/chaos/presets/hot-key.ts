@@ -16,7 +16,7 @@ const oneKey: Partial<FixtureOptions> = {
   bulkPauseMs: 0,
 }
 
-/** All writers write to one key. Transactions that overlap have no order, the others have. */
+/** All writers write to one key. Transactions that overlap have an order only if both update the row of that key. */
 export const hotKey: Preset = {
   name: 'hot-key',
   about: '32 writers on one key, while relays are killed',
@@ -24,7 +24,7 @@ export const hotKey: Preset = {
   injectFaults: keepKilling,
 }
 
-/** The same with writers that wait for each other, so that a key has the order of its commits. */
+/** The same with writers that update no common row, but wait for each other in `enqueue`, so that a key has the order of its commits. */
 export const hotKeySerialized: Preset = {
   name: 'hot-key-serialized',
   about: 'the same with serializeWrites',
