@@ -12,7 +12,8 @@ const timeoutMs = 180_000
 export const crashEvent: Preset = {
   name: 'crash-event',
   about: 'events that end the relay which publishes them, while a supervisor restarts relays',
-  fixture: { supervised: true },
+  // A held event would block its hot key, and the judge expects every other event of that key at the broker.
+  fixture: { supervised: true, onExhausted: 'skip' },
   async injectFaults(fixture, until) {
     let number = 0
     do await survive(fixture, ++number)

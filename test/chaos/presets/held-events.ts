@@ -9,7 +9,7 @@ import { repeatedly } from '../tempo.ts'
 export const heldEvents: Preset = {
   name: 'held-events',
   about: 'events are held after two attempts and requeued, while another session locks rows',
-  fixture: { rejected: 0.25, heldAfter: 2 },
+  fixture: { rejected: 0.25, maxAttempts: 2 },
   async injectFaults({ db, random, faults, writers }, until) {
     await using outbox = createOutbox({ client: fromPg(db) })
     const operator = outbox.operator({ actor: 'chaos' })

@@ -4,6 +4,7 @@ import type { Preset } from '../preset.ts'
 export const quick: Preset = {
   name: 'quick',
   about: 'a broker that refuses events, and the faults that options ask for',
-  fixture: { relays: 4, rejected: 0.05, unavailable: 0.03, bulkPauseMs: 0 },
+  // `npm run stand` plays this preset to reproduce a design in which a key continues after a failed event, so it sets 'skip'.
+  fixture: { relays: 4, rejected: 0.05, unavailable: 0.03, bulkPauseMs: 0, onExhausted: 'skip' },
   events: 600,
 }
