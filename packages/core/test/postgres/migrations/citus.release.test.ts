@@ -142,6 +142,42 @@ describe.skipIf(!citusAvailable())('on Citus', () => {
     expect(await count(citus.coordinator, 'pg_dist_transaction')).toBe(prepared)
   })
 
+  test.each(['enqueue', 'the SQL function enqueue'])(
+    'the events of %s follow the updates of a distributed row, although the writer that enqueues first commits last',
+    async (through) => {
+      await fixture.pool.query("insert into effects (position, label) values (0, 'a1')")
+      await using outbox = createOutbox({ client: clientOf('app') })
+      const enqueue = (tx: Tx, type: string): Promise<unknown> =>
+        through === 'enqueue'
+          ? outbox.enqueue(tx, { topic: 'orders', key: 'a', type, payload: {} })
+          : tx.query("select outbox.enqueue('orders', 'a', '{}', $1)", [type])
+      const update = (tx: Tx) => tx.query("update effects set position = position + 1 where label = 'a1'")
+      const worker = await workerOf('a1')
+
+      await outbox.transaction(async (last) => {
+        await enqueue(last, 'cancelled')
+        const { waiting } = await outbox.transaction(async (first) => {
+          await enqueue(first, 'paid')
+          await update(first)
+          // The worker passes the row's lock on, so the event on the coordinator must be visible by then.
+          const waiting = update(last)
+          await vi.waitUntil(() => count(worker, 'pg_locks where not granted'), 30_000)
+          return { waiting }
+        })
+        await waiting
+      })
+
+      const published: unknown[] = []
+      const recording = testPublisher((run) => {
+        published.push(...run.map(({ type }) => type))
+        return Promise.resolve({ acknowledged: run.length })
+      })
+      await outbox.relay({ publisher: recording }).start()
+      await vi.waitUntil(() => published.length >= 2, 30_000)
+      expect(published).toEqual(['paid', 'cancelled'])
+    },
+  )
+
   test.each<[string, Options, string?]>([
     ['by default', {}],
     ['in shared transactions', { keysPerTransaction: 10, eventsPerTransaction: 10 }],
