@@ -22,7 +22,6 @@ for (const status of ['placed', 'paid', 'refunded'] as const) {
   for (const order of orders) {
     // The row and the event commit together, or neither does.
     await outbox.transaction(async (tx) => {
-      // The row first: its lock makes a second change of this order wait, so their events have an order.
       await tx.query('insert into orders values ($1, $2) on conflict (id) do update set status = $2', [order, status])
       await outbox.enqueue(tx, { type: `order.${status}`, payload: { order, cents: 2500 } })
     })

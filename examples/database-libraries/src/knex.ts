@@ -33,7 +33,6 @@ await outbox.transaction(async (trx) => {
 
 // Your own transactions work too. `wake` saves the relay the wait for its next poll.
 await knex.transaction(async (trx) => {
-  // The row first: its lock makes a second change of this order wait, so their events have an order.
   await trx('orders').where({ id }).update({ status: 'paid' })
   await outbox.enqueue(trx, { topic, key: id, type: 'order.paid', payload: { id } })
 })

@@ -32,7 +32,6 @@ await outbox.transaction(async (trx) => {
 
 // Your own transactions work too. `wake` saves the relay the wait for its next poll.
 await db.transaction().execute(async (trx) => {
-  // The row first: its lock makes a second change of this order wait, so their events have an order.
   await trx.updateTable('orders').set({ status: 'paid' }).where('id', '=', id).execute()
   await outbox.enqueue(trx, { topic, key: id, type: 'order.paid', payload: { id } })
 })

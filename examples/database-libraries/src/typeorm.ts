@@ -44,7 +44,7 @@ await outbox.transaction(async (manager) => {
 
 // Your own transactions work too. `wake` saves the relay the wait for its next poll.
 await dataSource.transaction(async (manager) => {
-  // The row first: its lock makes a second change of this order wait, so their events have an order.
+  // `save` takes no lock if the order seems unchanged. This lock makes a second change of the order wait for the commit.
   await manager.findOneOrFail(Order, { where: { id }, lock: { mode: 'for_no_key_update' }, loadEagerRelations: false })
   // A separate query loads the order, so that its relations would include what the previous holder of the lock has written.
   const order = await manager.findOneOrFail(Order, { where: { id } })

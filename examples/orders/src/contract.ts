@@ -36,6 +36,8 @@ export const relayOptions = {
   backoffMinMs: contract.firstBackoffMs,
   backoffMaxMs: contract.longestBackoffMs,
   maxAttempts: contract.attempts,
+  // This system has agreed that an order continues after a failed row. By default, its later events would wait for that row.
+  onExhausted: 'skip',
   leaseMs: contract.takeoverMs,
   retainPublishedMs: contract.retentionMs,
 } satisfies Partial<RelayOptions>

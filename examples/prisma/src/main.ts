@@ -29,7 +29,7 @@ await outbox.transaction(async (tx) => {
 // Your own transactions work too. `wake` saves the relay the wait for its next poll.
 await prisma.$transaction(
   async (tx) => {
-    // The row first: its lock makes a second change of this order wait, so their events have an order.
+    // This lock makes a second change of the order wait for the commit.
     // `update` would not take that lock for a nested write, which changes only the order's relations.
     await tx.$executeRaw`select id from orders where id = ${id} for no key update`
     await tx.order.update({ where: { id }, data: { status: 'paid' } })

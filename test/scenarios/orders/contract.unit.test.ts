@@ -62,6 +62,7 @@ describe('the numbers of the orders example', () => {
       backoffMinMs: 1_000,
       backoffMaxMs: 60_000,
       maxAttempts: 10,
+      onExhausted: 'skip',
       leaseMs: 10_000,
       retainPublishedMs: 604_800_000,
     })
