@@ -10,6 +10,7 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { z } from 'zod'
 import { consumerFixture, message, type Options } from '../../packages/core/test/support/consumer-fixture.ts'
 import { contestedOrder } from '../../packages/core/test/support/contested-order.ts'
+import { inorder } from '../../packages/cli/test/terminal.ts'
 import { printedPage } from './printed-page.ts'
 
 // These tests run the samples of the pages 4 and 5 as they are printed, and look at the business tables.
@@ -114,6 +115,26 @@ test('a repeated request gets the order that it created, even after that order h
   await order.consume(billing)
   expect([ids, await order.orders()]).toEqual([[8, 8, 8], ['8 paid: book,pen']])
   expect(await order.invoices()).toEqual([{ total: 10, paid_at: null }])
+})
+
+test('the command of the page cancels a delayed event, although the commit has changed its row id', async () => {
+  const order = await shop()
+  const outbox = order.open({ events })
+  const [, overdue] = await outbox.transaction(async (tx) => {
+    const enqueued = await outbox.enqueue(tx, [
+      { type: 'order.placed', payload: { id: 7, total: 10 } },
+      { type: 'order.overdue', payload: { id: 7 }, delayMs: 60_000 },
+    ] as never[])
+    await order.enqueue('order.viewed', { id: 7 })
+    return enqueued
+  })
+  const scheduled = async () =>
+    (await order.pool.query<object>(`select id from outbox.events where status = 'scheduled'`)).rows
+  expect(await scheduled()).toEqual([{ id: expect.not.stringMatching(`^${String(overdue?.id)}$`) as string }])
+  const [command = ''] = publish.section('Publish later').blocks('sh')
+  const [, , ...words] = command.replace(/[\da-f-]{36}/, String(overdue?.eventId)).split(/\s+/)
+  await inorder([...words.filter(Boolean), '--yes', '--url', order.url])
+  expect(await scheduled()).toEqual([])
 })
 
 describe('the definitions and the handlers', () => {

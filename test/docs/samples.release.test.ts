@@ -46,9 +46,10 @@ test("the sample handler sends, retries or fails according to the email server's
   expect(sent).toEqual(['one', 'two'])
   await pool.query('update background.events set available_at = now() where available_at is not null')
   await relay.drain()
+  expect(sent).toEqual(['one', 'two', 'two'])
+  expect(await outbox.operator({ actor: 'test' }).discard({ status: 'held' })).toMatchObject({ changed: 1 })
+  await relay.drain()
   expect(sent).toEqual(['one', 'two', 'two', 'three'])
-  const { failed } = await outbox.operator({ actor: 'test' }).counts()
-  expect(failed.count).toBe(1)
 })
 
 test('with the sample handlers, the jobs of a new type outlast a rolling deployment, and keep their order', async () => {

@@ -17,7 +17,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
     fix: "`problems` has the event's position (`index`) and the field (`path`). Pass bytes that are not JSON as a `Uint8Array`. If you use `defineEvents`, the event may not fit its schema.",
   },
   EVENT_ID_CONFLICT: {
-    happened: 'Your event id belongs to an event with another topic, key or payload. Nothing was written.',
+    happened: 'Your event id belongs to an event with another topic, key, type or payload. Nothing was written.',
     fix: "If the request is a repetition, its event exists already, so roll back. A request that creates a row gets another generated id each time, so [store its idempotency key in a unique column](../manual/4-publish.md#if-the-request-creates-a-row) instead of `eventId`. For a request that changes an existing row, keep values such as the current time out of the payload. Only a new event may get a new id. If the id comes from a broker and alone identifies the event, pass `{ onDuplicate: 'ignore' }`.",
   },
   EVENT_CRASHED: {
@@ -57,8 +57,8 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   SCHEMA_DENIED: {
     happened:
-      "The relay's role lacks rights on a table. If a role may not migrate, this is the `cause` of the server's error 42501.",
-    fix: 'Run the statements in the message as the owner of the schema, or as an administrator.',
+      "The role of a relay or a consumer lacks rights on a table. Or it lacks [the rights to wait for a synchronous standby](../../SECURITY.md#rights-of-roles), which `processOnce` also needs for a duplicate. If a role may not migrate, this is the `cause` of the server's error 42501.",
+    fix: 'Run the statements in the message as the owner of the schema, or as an administrator. The rights for the standby need a superuser.',
   },
   SCHEMA_HIDDEN: {
     happened: "Row-level security may hide rows from the relay's role. The relay would never publish them.",

@@ -14,7 +14,7 @@ await outbox.migrate()
 
 const metrics = createMetrics({ client })
 const url = process.env.RABBITMQ_URL ?? 'amqp://localhost'
-const relay = outbox.relay({ publisher: rabbitMqPublisher({ url, exchange: 'shop' }), onExhausted: 'block' })
+const relay = outbox.relay({ publisher: rabbitMqPublisher({ url, exchange: 'shop' }) })
 await relay.start()
 
 const server = Fastify()

@@ -10,7 +10,7 @@ const outbox = createOutbox({ client, events, logger: pino() })
 await outbox.migrate()
 
 const publisher = rabbitMqPublisher({ url: process.env.RABBITMQ_URL ?? 'amqp://localhost', exchange: 'shop' })
-const relay = outbox.relay({ publisher, onExhausted: 'block' })
+const relay = outbox.relay({ publisher })
 await relay.start()
 
 const server = Fastify()

@@ -3,6 +3,6 @@ import type { Operator } from '@inorder/core'
 /** Pass `outbox.operator({ actor: 'support' })`, or `consumer.operator(…)` to act on an inbox. */
 export async function repair(operator: Operator, failover: { publishedFrom: Date; publishedTo: Date }) {
   await operator.requeue({ topic: 'orders', cause: 'unknown currency' }, { onlyInOrder: true })
-  await operator.discard({ topic: 'views', status: 'failed' }, { reason: 'not needed' })
+  await operator.discard({ topic: 'views', status: 'held' }, { reason: 'not needed' })
   return operator.replay(failover, { dryRun: true })
 }

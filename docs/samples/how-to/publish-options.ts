@@ -15,6 +15,4 @@ await outbox.relay({ publisher, maxPerSecond: { emails: 50 } }).start()
 await outbox.relay({ publisher: kafka, group: 'to-kafka', topics: ['orders'] }).start()
 await outbox.relay({ publisher: sqs, group: 'to-sqs', topics: ['emails', 'reminders'] }).start()
 
-await outbox.relay({ publisher, onExhausted: 'block' }).start()
-
 redisStreamsPublisher({ url, cloudEvents: { source: 'https://shop.example/orders' } })
