@@ -8,7 +8,7 @@ export const slowness: readonly Mutant[] = [
     breaks: 'A slow commit costs the lease.',
     text: `set_config('synchronous_commit', 'off', true) is not null`,
     becomes: 'true',
-    test: 'relayMany keeps its leases although waiting outcomes have taken its other connections',
+    test: 'relayMany keeps its leases although waiting commits have taken its other connections',
   },
   {
     name: 'no-commit-of-the-session-waits',
@@ -16,7 +16,7 @@ export const slowness: readonly Mutant[] = [
     breaks: 'Behind a pooler, the commits of outcomes and of the application no longer wait for the standby.',
     text: `set_config('synchronous_commit', 'off', true)`,
     becomes: `set_config('synchronous_commit', 'off', false)`,
-    test: 'relays that connect %s start, share their slots, publish and stop, but their outcomes wait',
+    test: 'relays that connect %s start, share their slots and stop, and one that was running publishes, but its outcomes wait',
   },
   {
     name: 'heartbeats-of-many-wait-for-outcomes',
@@ -24,7 +24,7 @@ export const slowness: readonly Mutant[] = [
     breaks: 'Slow commits take all connections of relayMany, and its leases expire.',
     text: 'lease: { onEnd: isAlone ? onSlotsFreed : undefined },',
     becomes: 'lease: isAlone ? { onEnd: onSlotsFreed } : undefined,',
-    test: 'relayMany keeps its leases although waiting outcomes have taken its other connections',
+    test: 'relayMany keeps its leases although waiting commits have taken its other connections',
   },
   {
     name: 'renewal-waits-for-many-statements',

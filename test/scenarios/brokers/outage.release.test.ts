@@ -155,6 +155,7 @@ describe.each(clientName === 'kafkajs' ? quiet : quiet.slice(0, 1))(
           publisher,
           publishTimeoutMs,
           maxAttempts,
+          onExhausted: 'skip',
           backoffMinMs: 50,
           backoffMaxMs: 100,
           onSignal(signal) {

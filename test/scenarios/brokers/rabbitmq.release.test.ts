@@ -217,7 +217,7 @@ describe('a relay to RabbitMQ', async () => {
     await server.ctl('change_password', 'shop', 'old')
     await published(6)
     expect(await idsIn('credentials')).toEqual([...before, ...during])
-    expect(await count("attempts > 0 or status = 'failed'")).toBe(0)
+    expect(await count("attempts > 0 or status = 'held'")).toBe(0)
   })
 
   test('treats an exchange and a queue that are deleted under it as an outage, and continues in order', async () => {

@@ -31,7 +31,7 @@ describe('an empty search_path, with an outbox whose schema needs quotes', { tim
       const broker = memoryBroker()
       const operator = outbox.operator({ actor: 'ops "1"' })
       const drain = (options: Partial<RelayOptions> = {}): Promise<unknown> =>
-        outbox.relay({ publisher: memoryPublisher(broker), ...options }).drain()
+        outbox.relay({ publisher: memoryPublisher(broker), onExhausted: 'skip', ...options }).drain()
       const enqueue = (key: string, payload: string): Promise<unknown> =>
         outbox.transaction(pool, (tx) => outbox.enqueue(tx, { topic: 'orders', key, payload }))
 

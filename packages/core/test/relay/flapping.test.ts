@@ -100,7 +100,7 @@ describe('an outage whose failures open no breaker', () => {
     await fixture.enqueue({ key: 'other', payload: 'other' })
     await expect.poll(() => [tries.get('other'), relay.health().eventsInFlight]).toEqual([2, 1])
     answer.open()
-    await expect.poll(() => fixture.states()).toEqual({ published: 1, pending: 1, failed: 1 })
+    await expect.poll(() => fixture.states()).toEqual({ published: 1, pending: 1, held: 1 })
   })
 
   it('is not assumed for events that are themselves bad, which still use up their attempts', async () => {
@@ -109,8 +109,8 @@ describe('an outage whose failures open no breaker', () => {
     await fixture.enqueue(...['bad 1', 'bad 2', 'bad 3'].map((key) => ({ key, payload: key })))
     await expect
       .poll(() => fixture.enqueue({ key: 'good', payload: 'good' }).then(() => fixture.states()))
-      .toMatchObject({ failed: 3 })
-    const { rows } = await fixture.pool.query(`select attempts from outbox.events where status = 'failed'`)
+      .toMatchObject({ held: 3 })
+    const { rows } = await fixture.pool.query(`select attempts from outbox.events where status = 'held'`)
     expect(rows).toEqual([{ attempts: 3 }, { attempts: 3 }, { attempts: 3 }])
   })
 })

@@ -83,8 +83,8 @@ describe('a relay', () => {
       { payload: '2' },
       { key: 'later', payload: '3', delayMs: 60_000 },
     )
-    expect(await fixture.relay().drain()).toMatchObject({ published: 2, failedAttempts: 1, failed: 1 })
-    expect(fixture.delivered).toEqual(['1', '2'])
+    expect(await fixture.relay().drain()).toMatchObject({ published: 1, failedAttempts: 1, failed: 1 })
+    expect(fixture.delivered).toEqual(['1'])
   })
 
   it('publishes a scheduled event when its time comes', async () => {

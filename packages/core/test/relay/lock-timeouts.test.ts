@@ -45,7 +45,7 @@ describe('with a lock timeout on the database,', () => {
       'select status, attempts, count(*)::int from outbox.events group by 1, 2 order by 1',
     )
     expect(rows).toEqual([
-      { status: 'failed', attempts: 1, count: 1 },
+      { status: 'held', attempts: 1, count: 1 },
       { status: 'published', attempts: 0, count: 50 },
     ])
   })

@@ -27,6 +27,7 @@ describe('a pool of one connection', () => {
         return { acknowledged: 1 }
       }, {}),
       batchSize: 1,
+      onExhausted: 'skip',
       retainPublishedMs: 0,
     })
     await expect(relay.start()).rejects.toMatchObject({ code: 'OPTIONS_INVALID' })

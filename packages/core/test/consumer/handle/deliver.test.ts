@@ -19,11 +19,14 @@ import { deliver } from '../../../src/entries/testing.ts'
 const pool = new pg.Pool({ connectionString: await freshDatabase('create table invoices (key text, total int)') })
 const client = fromPg(pool)
 const order = z.object({ id: z.number(), total: z.number().default(5) })
-const events = defineEvents({
-  placed: { schema: order, key: ({ id }) => id },
-  deleted: { schema: order.nullable(), key: ({ id }) => id },
-  dated: { schema: z.object({ at: z.date() }), key: () => 'a' },
-})
+const events = defineEvents(
+  {
+    placed: { schema: order, key: ({ id }) => id },
+    deleted: { schema: order.nullable(), key: ({ id }) => id },
+    dated: { schema: z.object({ at: z.date() }), key: () => 'a' },
+  },
+  { topic: 'orders' },
+)
 const handlers: HandlersFor<typeof client, typeof events> = {
   placed: ({ key, payload }, { tx }) => tx.query('insert into invoices values ($1, $2)', [key.trim(), payload.total]),
 }

@@ -105,7 +105,7 @@ describe('handlers of a relay', () => {
       { type: 'order.shipped', payload: 'nobody' },
       { type: 'order.placed', payload: 'good' },
     )
-    await fixture.relay({ publisher }).drain()
+    await fixture.relay({ publisher, onExhausted: 'skip' }).drain()
     expect(handled).toEqual(['good'])
     const { rows } = await fixture.pool.query('select status, attempts, last_error from outbox.events order by id')
     expect(rows).toEqual([

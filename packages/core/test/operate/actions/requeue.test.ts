@@ -135,9 +135,7 @@ describe('requeue', () => {
     const again = await fixture.pool.query(
       'select event_id, status, attempts, requeues, failed_at is not null failed from outbox.events',
     )
-    expect(again.rows).toEqual([
-      { event_id: event?.event_id, status: 'failed', attempts: 2, requeues: 1, failed: true },
-    ])
+    expect(again.rows).toEqual([{ event_id: event?.event_id, status: 'held', attempts: 2, requeues: 1, failed: true }])
   })
 
   it('skips locked rows, and the events behind them in their key', async () => {

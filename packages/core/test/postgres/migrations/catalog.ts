@@ -26,7 +26,11 @@ order by line`,
     `select to_jsonb(s)::text line from ${quoted}.settings s union all select name from ${quoted}.migrations order by line`,
   )
   return [...rows, ...written.rows].map(({ line }) =>
-    line.replaceAll(quoted, 'SCHEMA').replaceAll(`${schema}.`, 'SCHEMA.'),
+    line
+      .replaceAll(quoted, 'SCHEMA')
+      .replaceAll(quoted.replaceAll("'", "''"), 'SCHEMA')
+      .replaceAll(`${schema}.`, 'SCHEMA.')
+      .replaceAll(/checked_to_\w+/g, 'checked_to_HASH'),
   )
 }
 

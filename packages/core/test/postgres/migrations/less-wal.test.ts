@@ -19,10 +19,11 @@ function poolOf(connectionString: string, options = ''): pg.Pool {
   return pool
 }
 
-/** Creates a schema that lacks only this step, as the previous release has left it. */
+/** Creates a schema that lacks only this step. */
 async function withoutStep(target: (typeof kinds)[number]) {
   const sql = createMigrator({ client: fromPg(new pg.Pool()), ...target }).migrationSql()
-  const url = await freshDatabase(sql.slice(0, sql.indexOf(`-- ${step}`)))
+  const sqlOfStep = sql.split(/^(?=-- (?:inbox-)?\d{4})/m).find((part) => part.startsWith(`-- ${step}`)) ?? ''
+  const url = await freshDatabase(sql.replace(sqlOfStep, ''))
   const pool = poolOf(url)
   const migrate = (options = '') => createMigrator({ client: fromPg(poolOf(url, options)), ...target }).migrate()
   async function holdOpen(statement: string): Promise<pg.PoolClient> {
@@ -31,7 +32,7 @@ async function withoutStep(target: (typeof kinds)[number]) {
     await session.query(`begin; ${statement}`)
     return session
   }
-  return { pool, migrate, holdOpen, sqlOfStep: sql.slice(sql.indexOf(`-- ${step}`)) }
+  return { pool, migrate, holdOpen, sqlOfStep }
 }
 
 it('ids from Node.js, from the SQL function and from a plain INSERT have the same form, and grow with time', async () => {

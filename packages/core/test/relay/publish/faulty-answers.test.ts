@@ -136,7 +136,12 @@ describe('the cause of a failure', () => {
         { key: String(index), payload: 'bad', headers: { cause: index } },
         { key: String(index), payload: String(index) },
       )
-    await using relay = fixture.relay({ ...quick, maxAttempts: 2, onFailed: (_, cause) => void told.push(cause) })
+    await using relay = fixture.relay({
+      ...quick,
+      maxAttempts: 2,
+      onExhausted: 'skip',
+      onFailed: (_, cause) => void told.push(cause),
+    })
     await relay.start()
     await fixture.deliveries(all.length)
     await relay.drain()

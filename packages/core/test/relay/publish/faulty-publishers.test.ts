@@ -161,7 +161,7 @@ describe('the answer of a publisher about an event', () => {
     await fixture.signal(({ kind }) => kind === 'failed')
     await fixture.deliveries(1)
     await relay.drain()
-    const { rows } = await fixture.pool.query("select last_error from outbox.events where status = 'failed'")
+    const { rows } = await fixture.pool.query("select last_error from outbox.events where status = 'held'")
     expect(rows).toEqual([{ last_error: expect.stringContaining('cannot name the destination of event') as string }])
     expect(fixture.delivered).toEqual(['found'])
   })

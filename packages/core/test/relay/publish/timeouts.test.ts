@@ -6,7 +6,15 @@ import type { Failure, Publisher } from '../../../src/index.ts'
 import { insertEvents, outboxFixture } from '../../support/outbox-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 
-const quick = { backoffMinMs: 5, backoffMaxMs: 10, publishTimeoutMs: 100, publishGraceMs: 50, maxAttempts: 2 }
+/** With `'skip'`, the next event of a key shows that the event before it has ended. */
+const quick = {
+  backoffMinMs: 5,
+  backoffMaxMs: 10,
+  publishTimeoutMs: 100,
+  publishGraceMs: 50,
+  maxAttempts: 2,
+  onExhausted: 'skip',
+} as const
 const never = (): Promise<never> => new Promise(() => undefined)
 const unknown: Failure = { kind: 'unknown', cause: new Error('no answer') }
 

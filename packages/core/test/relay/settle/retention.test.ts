@@ -26,7 +26,7 @@ const moody = (): Promise<OutboxFixture> =>
   })
 
 describe('a published event', () => {
-  it('stays for its retention and is then purged, while failed and scheduled ones stay', async () => {
+  it('stays for its retention and is then purged, while held and scheduled ones stay', async () => {
     await using fixture = await moody()
     const many = Array.from({ length: 1500 }, (_, n) => ({ key: `k${String(n % 7)}`, payload: String(n) }))
     await fixture.enqueue(
@@ -54,7 +54,7 @@ describe('a published event', () => {
     const purged = (): number =>
       fixture.signals.reduce((sum, each) => sum + (each.kind === 'purged' ? each.events : 0), 0)
     await fixture.when(() => purged() >= 1101)
-    expect(await fixture.states()).toEqual({ published: 400, failed: 1, scheduled: 1 })
+    expect(await fixture.states()).toEqual({ published: 400, held: 1, scheduled: 1 })
     expect(await count(fixture, 'failures')).toBe(1)
   })
 
@@ -92,7 +92,7 @@ describe('a published event', () => {
     await relay.start()
     await fixture.deliveries(4)
     await relay.stop()
-    expect(await fixture.states()).toEqual({ failed: 1 })
+    expect(await fixture.states()).toEqual({ held: 1 })
     expect(await count(fixture, 'failures')).toBe(1)
     expect(relay.counts()).toMatchObject({ published: 4, failedAttempts: 5, failed: 1 })
   })

@@ -32,7 +32,12 @@ describe('an outcome that the table refuses to store', () => {
       await fixture.pool.query(`alter table outbox.events ${sql}`)
       await fixture.enqueue({ payload: 'bad' }, { key: 'other', payload: 'x' })
       const told: string[] = []
-      await using relay = fixture.relay({ maxAttempts: 2, backoffMinMs: 0, onFailed: ({ id }) => void told.push(id) })
+      await using relay = fixture.relay({
+        maxAttempts: 2,
+        backoffMinMs: 0,
+        onExhausted: 'skip',
+        onFailed: ({ id }) => void told.push(id),
+      })
       await relay.start()
       await fixture.when(() => told.length === 1)
       await fixture.pool.query('alter table outbox.events drop constraint own')

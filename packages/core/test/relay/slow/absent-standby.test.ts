@@ -25,23 +25,27 @@ const causeOf = ({ database }: ReturnType<Relay['health']>): string => String(da
 
 describe('while the synchronous standby is away', () => {
   it.for(['directly', ...(available('pgbouncer') ? ['through PgBouncer'] : [])])(
-    'relays that connect %s start, share their slots, publish and stop, but their outcomes wait',
+    'relays that connect %s start, share their slots and stop, and one that was running publishes, but its outcomes wait',
     async (way) => {
       const url = new URL(await standby.server.createDatabase())
       if (way !== 'directly') url.port = String(ended(await startPgBouncer({ port: standby.server.port })).port)
       const fixture = await standby.anOutbox({ url: url.href })
+      const first = await fixture.polling()
       await standby.leave()
-      const [first, second] = [await fixture.polling(), await fixture.polling()]
+      const second = fixture.relay()
+      await second.start()
       await expect.poll(() => slotsOf(first, second)).toEqual([128, 128])
       await second.stop()
       await expect.poll(() => slotsOf(first)).toEqual([256])
+      // The second relay has waited for the standby before its first round, and that commit may still be on the server.
+      const atStart = await standby.waiting()
       await commitLocally(fixture.pool, insertSql('a'))
       await fixture.deliveries(1)
-      await expect.poll(() => standby.waiting()).toBe(1)
+      await expect.poll(() => standby.waiting()).toBe(atStart + 1)
       expect(await fixture.states()).toEqual({ pending: 1 })
       // These commits get the server sessions that have just run the statements of the leases.
       const writes = ['b', 'c', 'd', 'e'].map((payload) => fixture.pool.query(insertSql(payload)))
-      await expect.poll(() => standby.waiting()).toBe(5)
+      await expect.poll(() => standby.waiting()).toBe(atStart + 5)
       await standby.comeBack()
       await Promise.all(writes)
       await expect.poll(() => fixture.states()).toEqual({ published: 5 })
@@ -50,7 +54,7 @@ describe('while the synchronous standby is away', () => {
     },
   )
 
-  it('relayMany keeps its leases although waiting outcomes have taken its other connections', async () => {
+  it('relayMany keeps its leases although waiting commits have taken its other connections', async () => {
     const fixture = ended(await manyFixture(await standby.server.createDatabase()))
     const schemas = ['a', 'b', 'c', 'd']
     await fixture.create(...schemas)
@@ -67,10 +71,12 @@ describe('while the synchronous standby is away', () => {
 
   it('a relay leaves only one commit on the server, however many outcomes it has to store', async () => {
     const fixture = await standby.anOutbox()
-    await insertEvents(fixture.pool, 1900, { key: 'n::text' })
+    const relay = await fixture.polling({ statementTimeoutMs: 1000 })
     await standby.leave()
-    const relay = fixture.relay({ statementTimeoutMs: 1000 })
-    await relay.start()
+    await commitLocally(
+      fixture.pool,
+      `insert into outbox.events (topic, key) select 'orders', generate_series(1, 1900)`,
+    )
     await expect.poll(() => causeOf(relay.health())).toMatch(/A commit has waited [4-9] s for a synchronous standby/)
     expect([await standby.waiting(), await standby.lockWaiters(), relay.health().leaseHolds]).toEqual([1, 0, true])
     await standby.comeBack()
@@ -108,8 +114,8 @@ describe('while the synchronous standby is away', () => {
     const client = aroundStatements(fromPg(fixture.pool), (statement, run) =>
       run().finally(() => (asked += Number(statement.text.includes('pg_terminate_backend')))),
     )
+    await (await fixture.started({ client, handlerTimeoutMs: 1000 })).drain()
     await standby.leave()
-    await fixture.started({ client, handlerTimeoutMs: 1000 })
     await commitLocally(fixture.pool, insertSql('a1').replace('outbox', 'inbox_billing'))
     await expect.poll(() => asked).toBe(1)
     expect([await standby.waiting(), await fixture.effects()]).toEqual([1, []])
@@ -124,7 +130,8 @@ describe('while the synchronous standby is away', () => {
     await standby.leave()
     const notifying = fixture.pool.query(`${insertSql('a')}; notify shop`)
     await expect.poll(() => standby.waiting()).toBe(1)
-    const second = await fixture.polling()
+    const second = fixture.relay()
+    await second.start()
     await expect.poll(() => slotsOf(first, second)).toEqual([128, 128])
     expect(fixture.signals.filter((signal) => signal.kind === 'database' && !signal.ok)).toEqual([])
     // A hint that waited for that lock until its own deadline would still wait on the server.
