@@ -6,7 +6,7 @@ import { deliver } from '../../../src/entries/testing.ts'
 import { fromSequelize } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { clientPromises } from './client-promises.ts'
-import type { Library } from './library.ts'
+import { event, type Library, openShop } from './library.ts'
 
 function open(url: string, max: number): Promise<Library> {
   const sequelize = new Sequelize(url, { logging: false, pool: { max } })
@@ -72,3 +72,17 @@ it.each(['timed out', 'failed'])(
     expect(await sequelize.query('table orders', { type: 'SELECT' })).toEqual([])
   },
 )
+
+it('without a hook, overlapping calls of enqueue are sent before a later savepoint of Sequelize', async () => {
+  await using shop = await openShop(open)
+  const sequelize = shop.library.db as Sequelize
+  await sequelize.transaction((transaction) =>
+    Promise.allSettled([
+      ...[1, 2, 3].map(() => shop.outbox.enqueue(transaction, event)),
+      sequelize.transaction({ transaction }, () =>
+        shop.library.run(transaction, 'select 1').then(() => Promise.reject(new Error('optional'))),
+      ),
+    ]),
+  )
+  expect(await shop.take()).toMatchObject({ events: 3 })
+})

@@ -165,3 +165,14 @@ it('TypeORM: a wrapper of the application that repeats a failed transaction keep
   const { master: pool } = (library.db as DataSource).driver as unknown as { master: pg.Pool }
   expect([await orderIds(shop), pool.totalCount - pool.idleCount]).toEqual([[2], 0])
 })
+
+it('without a hook, overlapping calls of enqueue are sent before a later savepoint of TypeORM', async () => {
+  await using shop = await openShop(open)
+  await (shop.library.db as DataSource).transaction((manager) =>
+    Promise.allSettled([
+      ...[1, 2, 3].map(() => shop.outbox.enqueue(manager, event)),
+      manager.transaction((inner) => inner.query('select 1').then(() => Promise.reject(new Error('optional')))),
+    ]),
+  )
+  expect(await shop.take()).toMatchObject({ events: 3 })
+})

@@ -106,6 +106,28 @@ export function overlapPromises(open: OpenLibrary, { savepoints, withHook }: Fea
       },
     )
 
+  if (withHook !== undefined)
+    it('if one is refused while a hook delays another, the next transaction on the connection gets no event', async () => {
+      // The hook lets the application's own statements pass, and delays the insert for longer than a rollback and a begin take.
+      const delays = { next: false, ended: Promise.resolve<unknown>(undefined) }
+      function hook(): Promise<unknown> {
+        if (!delays.next) return Promise.resolve()
+        delays.next = false
+        return (delays.ended = shop.admin.query('select pg_sleep(0.2)'))
+      }
+      await using hooked = await openShop(withHook(hook), 1)
+      const request = hooked.library.begin(async (tx) => {
+        delays.next = true
+        await Promise.all([event, refused].map((each) => hooked.outbox.enqueue(tx, each)))
+      })
+      await expect(request).rejects.toMatchObject({ code: 'EVENT_INVALID' })
+      await hooked.library.begin(async (tx) => {
+        await delays.ended
+        await hooked.library.insertOrder(tx, 1)
+      })
+      expect(await hooked.take()).toEqual({ orders: 1, events: 0 })
+    })
+
   it('if the first call meets a deadlock, the application gets that error, so that it can retry', async () => {
     await using own = await openShop(open)
     await own.admin.query(`create function deadlock() returns trigger language plpgsql as 'begin raise deadlock_detected; end';
