@@ -37,7 +37,8 @@ union all select 'index', tables.relname, indexes.relname,
   from tables join pg_index on indrelid = tables.oid join pg_class indexes on indexes.oid = indexrelid
 union all select 'check', relname, conname, '', null, false, convalidated from tables join pg_constraint on conrelid = tables.oid where contype = 'c'
 union all select 'trigger', relname, tgname, case when tginitdeferred then 'deferred' end, null, false, tgenabled in ('O', 'A') from tables join pg_trigger on tgrelid = tables.oid where not tgisinternal
-union all select 'function', null, proname, prosrc, null, false, proowner in (select relowner from tables where relname = 'events')
+union all select 'function', null, proname, prosrc, null, false,
+    proowner in (select relowner from tables where relname = 'events') and has_schema_privilege(proowner, pronamespace, 'usage')
   from pg_proc where pronamespace in (select oid from outbox_schema)`,
     values: [names.schema],
   }

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { z } from 'zod'
 import { createOutbox, defineEvents } from '../../../src/index.ts'
@@ -41,6 +42,19 @@ export function transactionPromises(open: OpenLibrary, { savepoints, isUnguarded
       }),
     ).rejects.toBe(reason)
     expect(await shop.take()).toEqual({ orders: 0, events: 0 })
+  })
+
+  it.each(ways)('cancel follows the commit and the rollback of %s', async (_, begin) => {
+    const eventId = randomUUID()
+    await begin(async (tx) => void (await shop.outbox.enqueue(tx, { ...event, eventId, delayMs: 3_600_000 })))
+    const results: boolean[] = []
+    const cancel = async (tx: unknown): Promise<void> => void results.push(await shop.outbox.cancel(tx, eventId))
+    await expect(begin((tx) => cancel(tx).then(() => Promise.reject(reason)))).rejects.toBe(reason)
+    for (const [code, handle] of Object.values(shop.library.outside))
+      await expect(cancel(handle)).rejects.toMatchObject({ code })
+    await begin(cancel)
+    await begin(cancel)
+    expect([results, await shop.take()]).toEqual([[true, true, false], { orders: 0, events: 0 }])
   })
 
   it('concurrent calls in one transaction are all written', async () => {
