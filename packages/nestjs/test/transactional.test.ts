@@ -127,41 +127,52 @@ test('code that outlives its transaction is refused, and may begin a new one', a
   expect(await committed(pool)).toEqual({ orders: ['new'], events: ['new'] })
 })
 
-const handlings: Record<string, [handle: (call: Promise<void>) => unknown, kept: string[]]> = {
-  'a catch': [(call) => call.catch(() => undefined), ['inner', 'outer']],
-  'an await in other code': [
-    async (call) => {
-      try {
-        await call
-      } catch {
-        // The error is expected.
-      }
-    },
-    ['inner', 'outer'],
-  ],
-  'no code': [() => undefined, []],
+const handlings: Record<string, (call: Promise<void>) => unknown> = {
+  'a catch': (call) => call.catch(() => undefined),
+  async 'an await in other code'(call) {
+    try {
+      await call
+    } catch {
+      // The error is expected.
+    }
+  },
+  'no code': () => undefined,
 }
 
-for (const [name, [handle, kept]] of Object.entries(handlings))
-  test(`an inner error that ${name} receives has one outcome, whichever call ends first`, async () => {
+for (const [name, handle] of Object.entries(handlings))
+  test(`an inner error that ${name} receives rolls the transaction back, whichever call ends first`, async () => {
     for (const first of ['inner', 'outer']) {
       const { pool, shop, rows } = await openShop()
+      const cause = new Error('no mail')
       const whole = shop.outbox.transaction(async () => {
         await rows.insert('outer')
         let written = Promise.resolve()
         handle(
           shop.outbox.transaction(async () => {
             await (written = rows.insert('inner'))
-            throw new Error('no mail')
+            throw cause
           }),
         )
         if (first === 'inner') await written.then(() => nextTurn())
       })
-      if (kept.length === 0) await expect(whole).rejects.toThrow('no mail')
-      else await whole
-      expect(await committed(pool)).toEqual({ orders: kept, events: kept })
+      await expect(whole).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION', cause })
+      expect(await committed(pool)).toEqual({ orders: [], events: [] })
     }
   })
+
+test.each(['the module', 'testOutbox'])(
+  'with %s, a reminder is cancelled only if the transaction commits',
+  async (which) => {
+    const outbox: InorderOutbox = which === 'testOutbox' ? testOutbox() : (await openShop()).shop.outbox
+    const reminder = { topic: 'reminders', key: 'order-1', payload: {}, delayMs: 3_600_000 }
+    const { eventId } = await outbox.transaction(() => outbox.enqueue(reminder))
+    await expect(outbox.cancel(eventId)).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
+    const failing = outbox.transaction(() => outbox.cancel(eventId).then(() => Promise.reject(new Error('no money'))))
+    await expect(failing).rejects.toThrow('no money')
+    expect(await outbox.transaction(() => outbox.cancel(eventId))).toBe(true)
+    expect(await outbox.transaction(() => outbox.cancel(eventId))).toBe(false)
+  },
+)
 
 test.each(['below', 'above'])('a transactional method keeps its name, its length and metadata from %s', (where) => {
   const target = { place: (id: string, count: number) => Promise.resolve([id, count]) }
