@@ -43,6 +43,7 @@ export function natsPublisher({ servers, streams = [] }: NatsPublisherOptions): 
 
   return {
     name: 'nats',
+    kind: 'nats',
     capabilities: {
       maxEventBytes,
       maxRun: 100,

@@ -1,5 +1,6 @@
 import { outageText } from '../postgres/connection/connection-errors.ts'
 import { slotCount } from '../postgres/schema/lane.ts'
+import { isAskedWait } from '../contract/publisher.ts'
 import type { RelaySignal, SignalEvent } from '../contract/signals.ts'
 import { isEvent } from '../postgres/schema/rows.sql.ts'
 import { activities, type Vocabulary } from '../postgres/schema/vocabulary.ts'
@@ -85,7 +86,10 @@ export function logEntryOf(
         return entry('info', message, { destination, open })
       }
       const cause = textOf(signal.cause)
-      const message = `${name} is unavailable: ${briefly(signal.cause, textOf)}. Its events wait in the ${terms.outbox} until it is back`
+      const message =
+        terms.isInbox && destination !== '*'
+          ? `events wait in the inbox, and so do the later events of their keys: ${briefly(signal.cause, textOf)}`
+          : `${name} is unavailable: ${briefly(signal.cause, textOf)}. Its events wait in the ${terms.outbox} until it is back`
       return entry('warn', message, { destination, open, cause })
     }
     case 'database': {
@@ -108,7 +112,8 @@ export function logEntryOf(
       // An outage has its own line.
       if (failure === undefined || failure.kind === 'unavailable' || event === undefined) return undefined
       const [cause, attempt] = [textOf(failure.cause), event.attempts + 1]
-      const when = failure.kind === 'transient' ? 'without spending an attempt' : `in attempt ${attempt}`
+      const when =
+        failure.kind === 'transient' || isAskedWait(failure) ? 'without spending an attempt' : `in attempt ${attempt}`
       const what = terms.isInbox
         ? `the handler ${destination} failed on ${eventLabel(event)} ${when}`
         : `an attempt to publish ${eventLabel(event)} to ${destination} failed`

@@ -4,11 +4,13 @@ import type { RelaySettings } from '../relay-options.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { dueKeyStatement, readDueKey } from './find-due-key.sql.ts'
 import type { Limits } from '../limits.ts'
+import type { RelayRules } from '../relay-rules.ts'
 
 interface DrainCheckOptions {
   readonly names: Names
   readonly settings: Pick<RelaySettings, 'group' | 'topics'>
   readonly limits: Pick<Limits, 'keysPerRead'>
+  readonly rules: Pick<RelayRules, 'drain'>
 }
 
 /** A statement covers only this many slots, because its limit of keys does not count the dead rows that it passes. */
@@ -33,10 +35,11 @@ export class DrainCheck {
 
   /** Runs one statement, and returns what the drain has to wait for. After `nothing-yet`, more keys are left to check. */
   async next(): Promise<'event' | 'event-without-relay' | 'nothing-yet' | 'nothing'> {
-    const { names, settings, limits } = this.#options
+    const { names, settings, limits, rules } = this.#options
     const to = lastLane(Math.min(slotOf(this.#from) + slotsPerStatement, slotCount) - 1)
     const range = { from: this.#from, to, keys: limits.keysPerRead, lastId: this.#lastId }
-    const { lastId, readTo, due } = readDueKey((await this.#session.run(dueKeyStatement(names, settings, range))).rows)
+    const statement = dueKeyStatement(names, settings, range, rules.drain.leavesOut?.eventSql(names))
+    const { lastId, readTo, due } = readDueKey((await this.#session.run(statement)).rows)
     this.#lastId = lastId
     if (due !== undefined) {
       this.#from = due.lane

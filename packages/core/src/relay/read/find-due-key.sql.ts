@@ -20,7 +20,8 @@ interface DueKey {
 }
 
 /**
- * Finds the first key in a range of lanes that a relay group could publish now: its first event is not held, paused or in a backoff.
+ * Finds the first key in a range of lanes that a relay group could publish now: its first event is not held, paused or in a backoff,
+ * and does not meet the condition `isLeftOutSql`.
  *
  * Parameters: $1 first lane, $2 last lane, $3 keys, $4 the last id or null, $5 topics or null, $6 relay group. Indexes: `lane`, and
  * one probe of the primary key. Locks: none.
@@ -31,6 +32,7 @@ export function dueKeyStatement(
   names: Names,
   { group, topics }: { readonly group: string; readonly topics: readonly string[] | null },
   { from, to, keys, lastId }: KeyRange,
+  isLeftOutSql = 'false',
 ): Statement {
   const events = names.table('events')
   const isOfTopics = (event: string): string =>
@@ -42,7 +44,7 @@ due_key as materialized (
     select * from ${events} head where head.status in ('pending', 'held') and (head.lane, head.id) >= (keys.lane, keys.id)
       and head.lane <= keys.lane and ${isOfTopics('head')} order by head.lane, head.id limit 1) e
   where (keys.ordering = 'total' or ${isOfTopics('keys')}) and e.id <= (select id from last_event)
-    and coalesce(replace(${waitsSql(names, 'e')}, 'topic', 'Infinity')::float8, 0) <= 0)
+    and coalesce(replace(${waitsSql(names, 'e')}, 'topic', 'Infinity')::float8, 0) <= 0 and not ${isLeftOutSql})
 select (select id from last_event), coalesce((select lane from first_events where number = $3::int), $2::bigint), lane,
   (select owner is not null from ${names.table('slots')} where relay_group = $6 and slot = (lane >> 56) + 128)
 from due_key`

@@ -26,15 +26,15 @@ describe('an event goes to the handler', () => {
     expect(publisher.validate?.(event(part))).toBeUndefined()
   })
 
-  it('and fails immediately when there is none, even if its name exists on every object', async () => {
+  it('and is retried when there is none, even if its name exists on every object', async () => {
     const { publisher, called } = publisherFor('order.paid')
     await connected(publisher)
     for (const part of [{}, { type: 'constructor' }, { type: null, topic: '__proto__' }]) {
       expect(await publisher.publish([event(part)], never)).toMatchObject({
         acknowledged: 0,
-        failure: { kind: 'permanent' },
+        failure: { kind: 'rejected', cause: { message: expect.stringContaining('no handler') as string } },
       })
-      expect(publisher.validate?.(event(part))?.reason).toContain('no handler')
+      expect(publisher.validate?.(event(part))).toBeUndefined()
     }
     expect(called).toEqual([])
   })
@@ -72,13 +72,17 @@ describe('the error of a handler decides:', () => {
     [
       'retryIn is rejected with a time',
       () => retryIn(1500, fault),
-      { kind: 'rejected', retryAfterMs: 1500, cause: fault },
+      { kind: 'rejected', retryAfterMs: 1500, passing: true, cause: fault },
     ],
-    ['retryIn(0) is immediate', () => retryIn(0, fault), { kind: 'rejected', retryAfterMs: 0, cause: fault }],
+    [
+      'retryIn(0) is immediate',
+      () => retryIn(0, fault),
+      { kind: 'rejected', retryAfterMs: 0, passing: true, cause: fault },
+    ],
     [
       'retryAt in the past is immediate',
       () => retryAt(new Date(0), fault),
-      { kind: 'rejected', retryAfterMs: 0, cause: fault },
+      { kind: 'rejected', retryAfterMs: 0, passing: true, cause: fault },
     ],
     ['transient is not counted', () => transient(fault), { kind: 'transient', cause: fault }],
     ['permanent fails immediately', () => permanent(fault), { kind: 'permanent', cause: fault }],
@@ -121,7 +125,7 @@ describe('the error of a handler decides:', () => {
   it('a returned answer counts like a thrown one, and any other return value is ignored', async () => {
     expect(await outcome(async () => retryIn(5))).toMatchObject({ acknowledged: 0, failure: { retryAfterMs: 5 } })
     const ended: RunResult = { acknowledged: 1 }
-    for (const value of [false, null, new Error('x'), { acknowledged: 0 }, Symbol('x')])
+    for (const value of [false, null, { acknowledged: 0 }, Symbol('x')])
       expect(await outcome(() => value)).toEqual(ended)
   })
 

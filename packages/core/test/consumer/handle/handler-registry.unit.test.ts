@@ -37,13 +37,13 @@ describe('with a registry', () => {
     ['a payload that its schema refuses', { payload: Buffer.from('{}') }],
     ['invalid JSON', { payload: Buffer.from('{') }],
     ['a missing payload', { payload: null }],
-  ])('%s fails immediately, and no handler receives it', async (_, part) => {
+  ])('%s is a failed attempt, and no handler receives it', async (_, part) => {
     const publisher = await connected(
       handlerPublisher({ 'order.placed': () => expect.fail('handled') }, { events: shop }),
     )
     expect(await publisher.publish([event(part)], never)).toMatchObject({
       acknowledged: 0,
-      failure: { kind: 'permanent', cause: { message: expect.stringContaining('/payload') as string } },
+      failure: { kind: 'rejected', cause: { message: expect.stringContaining('/payload') as string } },
     })
   })
 

@@ -91,7 +91,7 @@ describe('handlers of a relay', () => {
     expect(rows[0]?.attempts).toBe(1)
   })
 
-  it('fail an event with permanent, and its key continues; so does an event without a handler', async () => {
+  it('fail an event with permanent, and its key continues; an event without a handler fails after its attempts', async () => {
     await using fixture = await outboxFixture()
     const handled: string[] = []
     const publisher = handlerPublisher({
@@ -105,14 +105,14 @@ describe('handlers of a relay', () => {
       { type: 'order.shipped', payload: 'nobody' },
       { type: 'order.placed', payload: 'good' },
     )
-    await fixture.relay({ publisher, onExhausted: 'skip' }).drain()
+    await fixture.relay({ publisher, onExhausted: 'skip', maxAttempts: 3, backoffMinMs: 0 }).drain()
     expect(handled).toEqual(['good'])
     const { rows } = await fixture.pool.query('select status, attempts, last_error from outbox.events order by id')
     expect(rows).toEqual([
       { status: 'failed', attempts: 1, last_error: 'no such customer' },
       {
         status: 'failed',
-        attempts: 1,
+        attempts: 3,
         last_error: 'Error: There is no handler for events of type order.shipped in topic orders',
       },
       { status: 'published', attempts: 0, last_error: null },

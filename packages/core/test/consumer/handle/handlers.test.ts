@@ -170,6 +170,7 @@ describe('handlers', () => {
       db: fixture.pool,
       receiver,
       events,
+      maxAttempts: 1,
       handlers: {
         placed: ({ payload }, { tx }) =>
           tx.query('insert into effects (label) values ($1)', [payload.total.toFixed(2)]),

@@ -76,3 +76,18 @@ it('a relay that could not store a suspect reports the recovery with its next he
   await told(true)
   expect(await fixture.deliveries(1)).toEqual(['x'])
 })
+
+it('the crashes of a slot are not forgotten while a call that may crash again is still running', async () => {
+  const answer = gate()
+  await using fixture = await outboxFixture(() => answer.opened.then(() => undefined))
+  await fixture.relay().drain()
+  await fixture.pool.query('update outbox.slots set crashes = 1')
+  await fixture.enqueue({ payload: 'slow' })
+  await fixture.relay({ leaseMs: 1000, publishTimeoutMs: 60_000 }).start()
+  const unforgiven = async () => (await fixture.pool.query('select from outbox.slots where crashes > 0')).rowCount
+  await expect.poll(unforgiven).toBeLessThan(256)
+  const whileRunning = await unforgiven()
+  answer.open()
+  expect(whileRunning).toBe(1)
+  await expect.poll(unforgiven).toBe(0)
+})
