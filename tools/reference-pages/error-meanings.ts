@@ -75,8 +75,8 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   TOPICS_OVERLAP: {
     happened:
-      'Another live relay group publishes one of these topics, and each event must have one publisher. Or you asked for total order while several groups publish.',
-    fix: 'Give the groups separate topics, or the same name: [several groups](../topics/run-a-relay.md#publish-to-several-brokers). A killed relay counts until its lease expires.',
+      'Another live relay group publishes one of these topics, and each event must have one publisher. Or a live relay of this group has another kind of publisher. Or you asked for total order while several groups publish.',
+    fix: 'Give the groups separate topics, or the same name: [several groups](../topics/run-a-relay.md#publish-to-several-brokers). To replace a publisher, stop its relays first. A killed relay counts until its lease expires.',
   },
   NOT_DRAINED: {
     happened:

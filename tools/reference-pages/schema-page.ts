@@ -49,11 +49,12 @@ ${tableSections('##', tableMeanings, columns)}
 
 ${functions.map(({ signature }) => `\`\`\`text\n${signature.replaceAll(', ', ',\n  ')}\n\`\`\``).join('\n\n')}
 
-\`enqueue\` writes an event from psql, a trigger or another language, in the caller's transaction. \`lock_keys\` makes
+\`enqueue\` writes an event from psql, a trigger or another language, in the caller's transaction. \`cancel\` deletes a scheduled event, and
+returns whether there was one. \`lock_keys\` makes
 writers of a key wait for each other, see [serialise writers](ordering.md#serialise-the-writers-of-a-key).
 \`check_event\` is the table's own check: it refuses a row that a relay could not publish, and says why.
 \`order_by_commit\` is the function of the deferred trigger that keeps [the order of commits](ordering.md#where-the-order-comes-from). It can change
-the row id that \`enqueue\` has returned. An inbox does not have it.
+the row id that \`enqueue\` has returned. An inbox has neither that function nor \`cancel\`.
 
 ## The inbox of a consumer
 

@@ -15,24 +15,16 @@ export function openHandlers(pool: pg.Pool, sendWelcome: SendWelcome) {
     })
   }
 
-  const publisher = handlerPublisher(
-    {
-      'email.welcome': async (event, { signal }) => {
-        const { email } = readJson<{ email: string }>(event)
-        const status = await sendWelcome(email, signal)
-        if (status === 450) throw retryIn(30_000)
-        if (status === 421) throw transient(new Error('The email server is unavailable'))
-        if (status >= 500) throw permanent(new Error(`The email server answered ${status}`))
-        if (status >= 400) throw new Error(`The email server answered ${status}`)
-      },
+  const publisher = handlerPublisher({
+    'email.welcome': async (event, { signal }) => {
+      const { email } = readJson<{ email: string }>(event)
+      const status = await sendWelcome(email, signal)
+      if (status === 450) throw retryIn(30_000)
+      if (status === 421) throw transient(new Error('The email server is unavailable'))
+      if (status >= 500) throw permanent(new Error(`The email server answered ${status}`))
+      if (status >= 400) throw new Error(`The email server answered ${status}`)
     },
-    {
-      // During a deployment, this process can get a job that only the next version knows. The error makes that job wait for a retry.
-      otherwise({ type }) {
-        throw new Error(`This version has no handler for ${String(type)}`)
-      },
-    },
-  )
+  })
   const relay = outbox.relay({ publisher, publishTimeoutMs: 20_000 })
 
   return { outbox, relay, signUp }

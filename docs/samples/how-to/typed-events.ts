@@ -74,7 +74,13 @@ try {
 }
 
 const oneHour = 60 * 60 * 1000
-await outbox.enqueue(tx, { type: 'order.overdue', payload: { id: 7 }, delayMs: oneHour })
+const { eventId } = await outbox.enqueue(tx, { type: 'order.overdue', payload: { id: 7 }, delayMs: oneHour })
+await tx.query('update orders set reminder = $1 where id = 7', [eventId])
+
+await outbox.transaction(async (tx) => {
+  const paid = await tx.query<{ reminder: string }>("update orders set status = 'paid' where id = 7 returning reminder")
+  for (const { reminder } of paid.rows) await outbox.cancel(tx, reminder)
+})
 
 const handlers: HandlersFor<typeof client, typeof events> = {
   async 'order.placed'({ payload }, { tx }) {

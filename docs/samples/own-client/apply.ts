@@ -28,5 +28,5 @@ export async function apply(message: EncodedEvent & { eventId: string; key: stri
   }
 }
 
-/** Call this once a day. Ids stay twice as long as the outbox's events, because a replay can send those again. */
-export const forgetOldIds = () => inbox.purge({ consumer: 'billing', retentionMs: 14 * 24 * 3600 * 1000 })
+/** Call this once a day. Ids stay for 14 days, which is twice as long as the outbox's events, because a replay can send those again. */
+export const forgetOldIds = () => inbox.purge({ consumer: 'billing' })
