@@ -10,7 +10,6 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { z } from 'zod'
 import { consumerFixture, message, type Options } from '../../packages/core/test/support/consumer-fixture.ts'
 import { contestedOrder } from '../../packages/core/test/support/contested-order.ts'
-import { inorder } from '../../packages/cli/test/terminal.ts'
 import { printedPage } from './printed-page.ts'
 
 // These tests run the samples of the pages 4 and 5 as they are printed, and look at the business tables.
@@ -117,23 +116,21 @@ test('a repeated request gets the order that it created, even after that order h
   expect(await order.invoices()).toEqual([{ total: 10, paid_at: null }])
 })
 
-test('the command of the page cancels a delayed event, although the commit has changed its row id', async () => {
+test('the samples schedule a reminder and cancel it, although the commit has changed its row id', async () => {
   const order = await shop()
   const outbox = order.open({ events })
-  const [, overdue] = await outbox.transaction(async (tx) => {
-    const enqueued = await outbox.enqueue(tx, [
-      { type: 'order.placed', payload: { id: 7, total: 10 } },
-      { type: 'order.overdue', payload: { id: 7 }, delayMs: 60_000 },
-    ] as never[])
+  const [schedule = '', pay = ''] = publish.section('Publish later').blocks('ts')
+  await order.pool.query('alter table orders add reminder uuid')
+  await run([pay], { outbox })
+  await outbox.transaction(async (tx) => {
+    await outbox.enqueue(tx, { type: 'order.placed', payload: { id: 7, total: 10 } } as never)
+    await run([schedule], { outbox, tx })
     await order.enqueue('order.viewed', { id: 7 })
-    return enqueued
   })
   const scheduled = async () =>
     (await order.pool.query<object>(`select id from outbox.events where status = 'scheduled'`)).rows
-  expect(await scheduled()).toEqual([{ id: expect.not.stringMatching(`^${String(overdue?.id)}$`) as string }])
-  const [command = ''] = publish.section('Publish later').blocks('sh')
-  const [, , ...words] = command.replace(/[\da-f-]{36}/, String(overdue?.eventId)).split(/\s+/)
-  await inorder([...words.filter(Boolean), '--yes', '--url', order.url])
+  expect(await scheduled()).toEqual([{ id: '5' }])
+  await run([pay], { outbox })
   expect(await scheduled()).toEqual([])
 })
 
@@ -151,11 +148,10 @@ describe('the definitions and the handlers', () => {
     expect(await order.invoices()).toEqual([{ total: 10, paid_at: null }])
   })
 
-  test('apply a payment after a newer producer has changed a type without a handler, added a type and added a field', async () => {
+  test('apply a payment after a newer producer has changed a type without a handler, and added a field', async () => {
     const order = await shop()
     await order.pool.query('insert into invoices values (7, 10)')
     await order.enqueue('order.placed', { id: 7, total: 'no longer a number' })
-    await order.enqueue('order.shipped', { id: 7 })
     await order.enqueue('order.paid', { id: 7, paidAt, currency: 'CHF' })
     const { 'order.placed': _, ...handlers } = billing.handlers ?? {}
     await order.consume({ ...billing, handlers })

@@ -67,7 +67,9 @@ it.skipIf(!available('redis', { own: true })).each(['producer', 'consumer'])(
             payload: { account, line, currency: novelty === 1 ? 'CHF' : 'EUR' },
           }
         })
-        await outbox?.transaction((tx) => tx.query('select pg_sleep(0.1)').then(() => outbox.enqueue(tx, events)))
+        await outbox?.transaction((tx) =>
+          tx.query('select pg_sleep(0.1)').then(() => outbox.enqueue(tx, events as never[])),
+        )
       }
     }
     async function moreTraffic(): Promise<void> {

@@ -78,8 +78,9 @@ const { eventId } = await outbox.enqueue(tx, { type: 'order.overdue', payload: {
 await tx.query('update orders set reminder = $1 where id = 7', [eventId])
 
 await outbox.transaction(async (tx) => {
-  const paid = await tx.query<{ reminder: string }>("update orders set status = 'paid' where id = 7 returning reminder")
-  for (const { reminder } of paid.rows) await outbox.cancel(tx, reminder)
+  const pay = "update orders set status = 'paid' where id = 7 returning reminder"
+  const [order] = (await tx.query<{ reminder: string | null }>(pay)).rows
+  if (order?.reminder) await outbox.cancel(tx, order.reminder)
 })
 
 const handlers: HandlersFor<typeof client, typeof events> = {

@@ -109,11 +109,11 @@ describe('an event whose type the definitions lack', () => {
 
   it('does not delay a message that decode ignores, or one that is unreadable', async () => {
     await using fixture = await consumerFixture()
-    const messageOf = (raw: string) => ({
+    const messageOf = (raw: object) => ({
       topic: 'orders',
       key: null,
       headers: {},
-      body: Buffer.from(raw),
+      body: Buffer.from(raw as unknown as string),
       position: null,
     })
     const receiver = { ...handReceiver(), messageOf }

@@ -43,7 +43,7 @@ clientPromises(
   'Prisma 8',
   {
     sessions: 'lent',
-    withHook: (hook) => opener({ middleware: [{ name: 'hook', beforeEncode: async () => void (await hook()) }] }),
+    withHook: (hook) => opener({ middleware: [{ name: 'hook', beforeEncode: () => hook().then(() => undefined) }] }),
     isUnguarded: true,
     refusesDuringSavepoint: true,
     savepoints: (tx, work) => inside(tx).transaction(work),

@@ -30,7 +30,7 @@ clientPromises(
     withHook: (hook) => async (url, max) => {
       const library = await open(url, max)
       const sequelize = library.db as Sequelize
-      sequelize.addHook('beforeQuery', async () => void (await hook()))
+      sequelize.addHook('beforeQuery', () => hook().then(() => undefined))
       return library
     },
     savepoints: (tx, work) =>

@@ -159,7 +159,9 @@ export function overlapPromises(open: OpenLibrary, { savepoints, withHook }: Fea
   }, async () => {
     const repeated = { ...event, eventId: crypto.randomUUID(), payload: 'repeated' }
     const waiters = `from pg_stat_activity where datname = current_database() and wait_event = 'transactionid'`
-    onTestFinished(async () => void (await shop.admin.query(`select pg_cancel_backend(pid) ${waiters}`)))
+    onTestFinished(async () => {
+      await shop.admin.query(`select pg_cancel_backend(pid) ${waiters}`)
+    })
     let second: Promise<unknown> | undefined
     await request(async () => {
       await shop.outbox.enqueue(injected, repeated)

@@ -46,7 +46,9 @@ export function transactionPromises(open: OpenLibrary, { savepoints, isUnguarded
 
   it.each(ways)('cancel follows the commit and the rollback of %s', async (_, begin) => {
     const eventId = randomUUID()
-    await begin(async (tx) => void (await shop.outbox.enqueue(tx, { ...event, eventId, delayMs: 3_600_000 })))
+    await begin(async (tx) => {
+      await shop.outbox.enqueue(tx, { ...event, eventId, delayMs: 3_600_000 })
+    })
     const results: boolean[] = []
     const cancel = async (tx: unknown): Promise<void> => void results.push(await shop.outbox.cancel(tx, eventId))
     await expect(begin((tx) => cancel(tx).then(() => Promise.reject(reason)))).rejects.toBe(reason)
