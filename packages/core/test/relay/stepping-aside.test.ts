@@ -67,6 +67,12 @@ describe('a relay without its broker', () => {
       [rows[0]?.state],
     )
     expect(await otherIdleMs()).toBe(0)
+    const waitingFor = (destination: string) =>
+      fixture.pool
+        .query(`update outbox.relays set state = state || $1`, [{ unavailable: [{ destination }] }])
+        .then(otherIdleMs)
+    // Events of an unknown type can wait for ever, and say nothing against their replica.
+    expect([await waitingFor('unknown types'), await waitingFor('orders')]).toEqual([0, Number.NaN])
   })
 
   it('that has never connected takes no keys, unless it is the last relay', async () => {

@@ -33,6 +33,14 @@ describe('a job that returns after its time is up', () => {
       'has combined its signal with another one',
       (signal) => once(AbortSignal.any([signal, new AbortController().signal]), 'abort'),
     ],
+    [
+      'asks a combined signal afterwards',
+      async (signal, late) => {
+        const combined = AbortSignal.any([signal])
+        await late
+        return combined.aborted
+      },
+    ],
   ])('runs again if it %s', async (_, job) => {
     expect(await callsOf(job)).toBe(2)
   })
@@ -41,6 +49,14 @@ describe('a job that returns after its time is up', () => {
     ['ignores its signal', (_, late) => late],
     ['has asked its signal only in time', (signal, late) => (signal.throwIfAborted(), signal.aborted || late)],
     ['has given its signal only to a wait that has ended', (signal, late) => nextTurn(0, { signal }).then(() => late)],
+    [
+      'has given its signal only to a fetch that has ended',
+      (signal, late) => fetch('data:,', { signal }).then(() => late),
+    ],
+    [
+      'has given a combined signal only to a fetch that has ended',
+      (signal, late) => fetch('data:,', { signal: AbortSignal.any([signal]) }).then(() => late),
+    ],
   ])('has finished if it %s', async (_, job) => {
     expect(await callsOf(job)).toBe(1)
   })

@@ -25,7 +25,7 @@ export function unreadable({ nowMs, counted, unreadable: example, damage, terms 
     sentence: `${isOne ? `Message #${example.id}` : capital(messages)} could not be read. No key waits for ${isOne ? 'it' : 'them'}.`,
     sinceMs: Math.round(nowMs - Math.max(...rows.map(({ ageMs }) => ageMs ?? 0))),
     error: example.lastError,
-    action: `Look at the content to find the sender. If it matters, set or correct the option decode: the consumer then reads held messages again. Otherwise discard ${discard}.`,
+    action: `Look at the content to find the sender. If it matters, set or correct the option decode: the consumer then reads held messages again, unless they have a known id. Otherwise discard ${discard}.`,
     event: example.id,
     check: 'failed-events',
     entries: [{ evidence: { messages: count, first: example.id }, commands: [commandFor(terms, 'why', { eventId })] }],
