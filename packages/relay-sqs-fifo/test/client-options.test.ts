@@ -57,7 +57,9 @@ describe('options of the AWS client', async () => {
     const failing = { config: { ...config, credentials } }
     const words = 'config.credentials failed: the vault is closed'
     await expect(sqsFifoPublisher({ ...failing, queue: 'options.fifo' }).connect(patience())).rejects.toThrow(words)
-    await expect(readAll(sqsFifoReader({ ...failing, queues: [queue] }), patience())).rejects.toThrow(words)
+    await expect(readAll(sqsFifoReader({ ...failing, queues: [queue], remove: true }), patience())).rejects.toThrow(
+      words,
+    )
   })
 
   test.each<[string, Partial<SendMessageBatchRequestEntry>]>([

@@ -3,6 +3,7 @@ import type { FailureKind } from '@inorder/core'
 import { describe, expect, test } from 'vitest'
 import { subjectOf } from '../src/answers.ts'
 import { entryFailure, failureOf, failureOfAttempts } from '../src/failure.ts'
+import { sqsFifoReader } from '../src/index.ts'
 import { regionOf } from '../src/queue-url.ts'
 
 test('a host with several addresses is refused with the error of each', () => {
@@ -112,4 +113,23 @@ test.each([
 ])('a TimeoutError of the SDK with the code %s has timedOut %s', (code, timedOut) => {
   const error = Object.assign(new Error('text'), { name: 'TimeoutError', code })
   expect(failureOfAttempts(error, [error], 'orders.fifo').timedOut).toBe(timedOut)
+})
+
+test.each<[string, object, true | undefined]>([
+  ['an empty 500', { name: 'Unknown', $metadata: { httpStatusCode: 500 } }, true],
+  ['a page of HTML with 503', { name: 'SyntaxError', $metadata: { httpStatusCode: 503 } }, true],
+  ['a page of HTML with 200', { name: 'SyntaxError', $metadata: { httpStatusCode: 200 } }, true],
+  ['an empty 429', { name: 'Unknown', $metadata: { httpStatusCode: 429 } }, true],
+  ['a reset', { name: 'TimeoutError', code: 'ECONNRESET' }, true],
+  ['an empty 400', { name: 'Unknown', $metadata: { httpStatusCode: 400 } }, undefined],
+  ['a timeout', { name: 'TimeoutError' }, undefined],
+])('%s can use up an attempt only if a message can have caused it', (_, shape, passing) => {
+  const failure = failureOfAttempts(undefined, [Object.assign(new Error('text'), shape)], 'orders.fifo')
+  expect([failure.kind, failure.passing]).toEqual(['unknown', passing])
+})
+
+test.each([{}, { remove: false }])('the reader with %j is refused, because it would delete messages', (more) => {
+  expect(() => sqsFifoReader({ queues: ['orders.fifo'], ...more } as never)).toThrow(
+    'remove must be true, because reading deletes',
+  )
 })

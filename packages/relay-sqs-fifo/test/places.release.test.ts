@@ -159,7 +159,7 @@ describe('sqsFifoPublisher with a faulty queue or endpoint', async () => {
     onTestFinished(() => {
       sqsProxy.fault = () => undefined
     })
-    const reader = sqsFifoReader({ config: configFor(sqsProxy.endpoint), queues: [queue] })
+    const reader = sqsFifoReader({ config: configFor(sqsProxy.endpoint), queues: [queue], remove: true })
     expect(await readAll(reader, patience())).toHaveLength(3)
     expect(late).toBeLessThan(0)
   })
@@ -178,7 +178,7 @@ describe('sqsFifoPublisher with a faulty queue or endpoint', async () => {
     onTestFinished(() => {
       sqsProxy.fault = () => undefined
     })
-    const reader = sqsFifoReader({ config: configFor(sqsProxy.endpoint), queues: [queue] })
+    const reader = sqsFifoReader({ config: configFor(sqsProxy.endpoint), queues: [queue], remove: true })
     await expect(readAll(reader, patience())).rejects.toThrow(
       /reports 500 messages and 0 delayed ones, but delivers none/,
     )

@@ -14,7 +14,7 @@ describe('sqsFifoReader', () => {
     expect(() => sqsFifoReader(wrong as never)).toThrow(
       /topics is not an option.*queues.*\.fifo.*config cannot be given/s,
     )
-    expect(() => sqsFifoReader({ queues: [] })).toThrow(/queues must be a non-empty list/)
+    expect(() => sqsFifoReader({ queues: [], remove: true })).toThrow(/queues must be a non-empty list/)
   })
 })
 
@@ -57,7 +57,7 @@ describe.each(emulators)('on %s', (_, start) => {
       const receipts = await Promise.all(written.flat().map((events) => publishAll(publisher, events)))
       await publisher.close()
 
-      const arrivals = await readAll(sqsFifoReader({ config, queues }), signal)
+      const arrivals = await readAll(sqsFifoReader({ config, queues, remove: true }), signal)
       for (const [index, destination] of queues.entries()) {
         for (const [lane, key] of ['a', 'b'].entries()) {
           const of = arrivals.filter((arrival) => arrival.destination === destination && eventOf(arrival).key === key)
@@ -69,7 +69,7 @@ describe.each(emulators)('on %s', (_, start) => {
         }
       }
       expect(arrivals).toHaveLength(52)
-      expect(await readAll(sqsFifoReader({ config, queues }), signal)).toEqual([])
+      expect(await readAll(sqsFifoReader({ config, queues, remove: true }), signal)).toEqual([])
     })
 
     test('returns messages of other producers as foreign, and continues behind them', async () => {
@@ -86,7 +86,7 @@ describe.each(emulators)('on %s', (_, start) => {
       await publishAll(publisher, [event])
       await publisher.close()
 
-      const arrivals = await readAll(sqsFifoReader({ client: direct.client, queues: [queue] }), signal)
+      const arrivals = await readAll(sqsFifoReader({ client: direct.client, queues: [queue], remove: true }), signal)
       const words = arrivals.flatMap((arrival) => ('foreign' in arrival ? [arrival.foreign] : []))
       expect(words).toHaveLength(foreign.length)
       for (const why of words) expect(why).toMatch(/^Not an event of an outbox: /)
@@ -104,7 +104,7 @@ describe.each(emulators)('on %s', (_, start) => {
       await publisher.close()
 
       const stop = new AbortController()
-      const reader = sqsFifoReader({ config, queues: [queue] })
+      const reader = sqsFifoReader({ config, queues: [queue], remove: true })
       for await (const arrival of reader.read(signal)) {
         expect(eventOf(arrival).eventId).toBe(events[0]?.eventId)
         break
@@ -118,7 +118,7 @@ describe.each(emulators)('on %s', (_, start) => {
     })
 
     test('reads nothing with an aborted signal', async () => {
-      const reader = sqsFifoReader({ config, queues: [await newQueue()] })
+      const reader = sqsFifoReader({ config, queues: [await newQueue()], remove: true })
       await expect(readAll(reader, AbortSignal.abort(new Error('Too late')))).rejects.toThrow('Too late')
     })
 
@@ -130,7 +130,7 @@ describe.each(emulators)('on %s', (_, start) => {
       await publisher.close()
       const QueueUrl = await urlOf(queue)
       const taken = await direct.client.send(new ReceiveMessageCommand({ QueueUrl, MaxNumberOfMessages: 1 }))
-      const reader = sqsFifoReader({ config, queues: [queue] })
+      const reader = sqsFifoReader({ config, queues: [queue], remove: true })
       await expect(readAll(reader, signal)).rejects.toThrow(
         /queue read-\d+\.fifo .*1 of its messages .*a queue that no consumer needs/s,
       )
@@ -153,22 +153,25 @@ describe.each(emulators)('on %s', (_, start) => {
       const QueueUrl = await urlOf(busy)
       const taken = await direct.client.send(new ReceiveMessageCommand({ QueueUrl, MaxNumberOfMessages: 1 }))
 
-      const refused = readAll(sqsFifoReader({ config, queues: [idle, last ?? busy] }), AbortSignal.timeout(10_000))
+      const refused = readAll(
+        sqsFifoReader({ config, queues: [idle, last ?? busy], remove: true }),
+        AbortSignal.timeout(10_000),
+      )
       await expect(refused).rejects.toThrow(refusal)
 
       const [{ ReceiptHandle } = {}] = taken.Messages ?? []
       await direct.client.send(new DeleteMessageCommand({ QueueUrl, ReceiptHandle }))
-      expect(await readAll(sqsFifoReader({ config, queues: [idle, busy] }), signal)).toHaveLength(3)
+      expect(await readAll(sqsFifoReader({ config, queues: [idle, busy], remove: true }), signal)).toHaveLength(3)
     })
 
     test('names the queue and the address of a missing queue', async () => {
-      const reader = sqsFifoReader({ config, queues: ['missing.fifo'] })
+      const reader = sqsFifoReader({ config, queues: ['missing.fifo'], remove: true })
       const words = new RegExp(`The queue missing\\.fifo at ${server.endpoint} cannot be read: QueueDoesNotExist`)
       await expect(readAll(reader, signal)).rejects.toThrow(words)
     })
 
     test('names the queue and the address of an endpoint that does not answer', async () => {
-      const reader = sqsFifoReader({ config: configFor('http://127.0.0.1:1'), queues: ['orders.fifo'] })
+      const reader = sqsFifoReader({ config: configFor('http://127.0.0.1:1'), queues: ['orders.fifo'], remove: true })
       const words = /The queue orders\.fifo at http:\/\/127\.0\.0\.1:1 cannot be read: .*ECONNREFUSED/
       await expect(readAll(reader, signal)).rejects.toThrow(words)
     })
@@ -181,7 +184,7 @@ describe.each(emulators)('on %s', (_, start) => {
       await publishAll(publisher, events)
       const before = events.map(({ eventId }) => eventId)
       const seen: string[] = []
-      for await (const arrival of sqsFifoReader({ config, queues: [queue] }).read(signal)) {
+      for await (const arrival of sqsFifoReader({ config, queues: [queue], remove: true }).read(signal)) {
         seen.push(eventOf(arrival).eventId)
         // Faster than it reads, as soon as it has the messages from before.
         const more = before.every((id) => seen.includes(id)) ? 20 : 5

@@ -82,7 +82,7 @@ async function sqs(): Promise<Broker> {
     INORDER_BROKER_URL: server.endpoint + new URL(url).pathname.replace('orders', '{topic}'),
     INORDER_BROKER_QUEUES: 'orders.fifo',
   }
-  return { server, variables, reader: sqsFifoReader({ config, queues: ['orders.fifo'] }) }
+  return { server, variables, reader: sqsFifoReader({ config, queues: ['orders.fifo'], remove: true }) }
 }
 
 async function sns(): Promise<Broker> {
@@ -97,7 +97,7 @@ async function sns(): Promise<Broker> {
     INORDER_BROKER_URL: TopicArn.replace('orders', '{topic}'),
     AWS_ENDPOINT_URL: server.endpoint,
   }
-  return { server, variables, reader: sqsFifoReader({ config, queues: ['orders.fifo'] }) }
+  return { server, variables, reader: sqsFifoReader({ config, queues: ['orders.fifo'], remove: true }) }
 }
 
 async function rabbitMq(folder: string): Promise<Broker> {
