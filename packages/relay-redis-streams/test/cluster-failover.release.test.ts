@@ -47,14 +47,13 @@ const dying = await ownCluster()
 test('the publisher follows a dead node to its replica and back, and nothing confirmed by two nodes is lost', async () => {
   const { servers, clients, connected, topicsOfEach, nodeOf, idsIn } = dying
   const heir = await replicaIn(dying)
-  const waiting = await connected({ waitReplicas: { count: 1, timeoutMs: 1000 } })
   const publisher = await connected()
   const [topic = ''] = await topicsOfEach('orders')
   const events = run(20, { topic })
   // It is given only the node that dies.
   const receiver = consumerReplica({ connection: { cluster: dying.cluster.slice(0, 1) }, stream: topic })
   await receiver.check()
-  await publishUntilAcknowledged(waiting, events.slice(0, 10))
+  await publishUntilAcknowledged(publisher, events.slice(0, 10))
   await servers[0]?.kill()
   await promoted(heir)
   const answers = performance.now()

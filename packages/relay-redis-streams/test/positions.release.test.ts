@@ -75,6 +75,33 @@ async function open(name: string, broker: 0 | 1 | 'cluster') {
 testPositions(open)
 
 positionTest(
+  open,
+  'a group whose idle members someone has deleted is no damage',
+  async ({ name, source, inbox, expect }) => {
+    await source.send('a1')
+    await inbox.runTo('a1')
+    for (const [, member = ''] of (await redis.xinfo('CONSUMERS', source.stream, name)) as string[][])
+      await redis.xgroup('DELCONSUMER', source.stream, name, member)
+    await source.send('a2')
+    await inbox.runTo('a1 a2')
+    expect(await inbox.damage()).toEqual([])
+  },
+)
+
+positionTest(
+  (name) => open(name, 'cluster'),
+  'a stream that a cluster has lost is reported as damage',
+  async ({ source, inbox, expect }) => {
+    await source.send('a1')
+    await inbox.runTo('a1')
+    await source.createAgain()
+    await source.send('a3')
+    await inbox.runTo('a1 a3')
+    expect(await inbox.damage()).toHaveLength(1)
+  },
+)
+
+positionTest(
   (name) => open(name, 'cluster'),
   'a restored inbox also reads its gap in a cluster',
   async ({ source, inbox }) => {

@@ -11,7 +11,7 @@ test.each([
   ['survives a kill with an append-only file that is always synced', true, 1],
 ])('an acknowledged entry %s', async (_, appendOnly, expected) => {
   await using killed = await startRedis({ appendOnly })
-  const publisher = redisStreamsPublisher({ connection: killed.url })
+  const publisher = redisStreamsPublisher({ connection: killed.url, accept: ['no-persistence'] })
   await publisher.connect(AbortSignal.timeout(5000))
   expect(await publish(publisher, run(1))).toMatchObject({ acknowledged: 1 })
   await publisher.close()
@@ -53,7 +53,10 @@ describe('waitReplicas', () => {
 
   test('makes the outcome unknown when a replica is missing', async () => {
     const publisher = await connected({ waitReplicas: { count: 1, timeoutMs: 50 } })
-    expect(await publish(publisher, run(2))).toMatchObject({ acknowledged: 0, failure: { kind: 'unknown' } })
+    expect(await publish(publisher, run(2))).toMatchObject({
+      acknowledged: 0,
+      failure: { kind: 'unknown', passing: true },
+    })
     expect((await publisher.check()).ok).toBe(false)
   })
 })

@@ -24,7 +24,9 @@ import {
 const soonMs = 8000
 
 describe.skipIf(!available('redis', { own: true }))('a failover of Redis', () => {
-  test('may lose events acknowledged without waiting for replicas; a replay of that window restores exactly those', async () => {
+  test('may lose events after the replica has been silent for 10 seconds; a replay of that window restores exactly those', {
+    timeout: 90_000,
+  }, async () => {
     const primary = await redis()
     const replication = await proxyTo(primary)
     const replica = await redis({ replicaOf: replication.port })
@@ -50,6 +52,8 @@ describe.skipIf(!available('redis', { own: true }))('a failover of Redis', () =>
     await replicated(client(primary), 1)
     await consume(await events(primary))
     replication.freeze()
+    const primaries = client(primary)
+    await expect.poll(() => primaries.info('replication'), waiting).toMatch(/lag=1[1-9]/)
     const { rows } = await shop.pool.query<{ at: Date }>('select clock_timestamp() as at')
     const lost = await rounds(5)
     await expect.poll(() => published(shop), waiting).toBe(150)
@@ -80,12 +84,14 @@ describe.skipIf(!available('redis', { own: true }))('a failover of Redis', () =>
     expect(await attempts(shop)).toBe(0)
   })
 
-  test.each<[string, (primary: RedisServer) => Promise<void> | void]>([
-    ['dies', (primary) => primary.kill()],
-    ['freezes', (primary) => primary.pause()],
+  const waitReplicas = { count: 1, timeoutMs: 500 }
+  test.each<[string, (primary: RedisServer) => Promise<void> | void, object]>([
+    ['dies', (primary) => primary.kill(), { waitReplicas }],
+    ['freezes', (primary) => primary.pause(), { waitReplicas }],
+    ['dies, with the default options', (primary) => primary.kill(), {}],
   ])(
-    'loses no event acknowledged with waitReplicas, and Sentinel leads to the new primary when the old one %s',
-    async (_, fail) => {
+    'loses no event that has waited for a replica, and Sentinel leads to the new primary when the old one %s',
+    async (_, fail, options) => {
       const config = { 'min-replicas-to-write': '1' }
       const primary = await redis({ config })
       const [slow, quick] = [await proxyTo(primary), await proxyTo(primary)]
@@ -103,7 +109,7 @@ describe.skipIf(!available('redis', { own: true }))('a failover of Redis', () =>
       const { written, rounds } = writer(shop)
       const publisher = await relaying(shop, {
         connection: { sentinels: [{ host: '127.0.0.1', port: sentinel.port }], name: 'main' },
-        waitReplicas: { count: 1, timeoutMs: 500 },
+        ...options,
       })
 
       await rounds(5)

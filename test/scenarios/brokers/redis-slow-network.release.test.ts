@@ -13,7 +13,7 @@ test.skipIf(!available('redis', { own: true }))(
     proxy.delayMs = 500
     const connection = { host: '127.0.0.1', port: proxy.port }
     const shop = await redisFixture()
-    await shop.enqueue({ topic: 'orders', key: 'key-1', payload: 'x'.repeat(1_000_000) })
+    await shop.enqueue({ topic: 'orders', key: 'key-1', payload: 'x'.repeat(899_000) })
     const causes: string[] = []
     const hasty = shop.relay({
       publisher: redisStreamsPublisher({ connection }),
