@@ -36,7 +36,8 @@ export interface RabbitMqReceiverOptions {
   readonly queue: string
   /**
    * The bindings to add to the queue, such as `[{ exchange: 'events', routingKey: 'orders' }]`. Publishers normally use the
-   * event's topic as the routing key. A missing exchange is created as a durable topic exchange. The receiver never removes
+   * event's topic as the routing key. A missing exchange is created as a durable topic exchange, unless the consumer has `decode`, because
+   * the exchange may then belong to another program. The receiver never removes
    * a binding, and restores a deleted binding within about 10 seconds. Default: none.
    */
   readonly bindings?: readonly { readonly exchange: string; readonly routingKey: string }[]
