@@ -93,6 +93,19 @@ describe('the positions of an inbox', () => {
 
     positionTest(
       open,
+      'a group that has only lost its offsets reads again, and reports no damage',
+      async ({ name, source, inbox, expect }) => {
+        await source.send('a1')
+        await inbox.runTo('a1')
+        await source.deleteGroup(name)
+        await source.send('a2')
+        await inbox.runTo('a1 a2')
+        expect(await inbox.damage()).toEqual([])
+      },
+    )
+
+    positionTest(
+      open,
       'a consumer that takes a group over repeats nothing that the previous client has read meanwhile',
       async ({ name, source, inbox, expect }) => {
         const previous = await source.previousClient(name)

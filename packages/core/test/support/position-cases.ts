@@ -74,6 +74,7 @@ async function inboxOf(source: BrokerSource, group: string, expect: ExpectStatic
       const { verdict } = await overview({ client: fromPg(pool), schema: 'inbox_billing' })
       return verdict.problems.filter(({ severity }) => severity === 'critical').map(({ cause }) => cause)
     },
+    damage: () => column("select headers ->> 'problem' from inbox_billing.events where topic = 'inorder.unreadable'"),
     held: () => column("select last_error from inbox_billing.events where status in ('held', 'failed')"),
   }
 }
@@ -180,6 +181,21 @@ const cases: Cases = {
     expect(await inbox.column('select bool_and(is_certain) from inbox_billing.positions')).toEqual([true])
   },
 
+  async 'an inbox that gets its first positions long after it has begun to read reports no damage'({
+    source,
+    inbox,
+    expect,
+  }) {
+    await source.send('a1')
+    await inbox.runTo('a1')
+    await inbox.pool.query(
+      `delete from inbox_billing.positions; update inbox_billing.sources set read_from = now() - interval '1 day'`,
+    )
+    await source.send('a2')
+    await inbox.runTo('a1 a2')
+    expect(await inbox.damage()).toEqual([])
+  },
+
   async 'a message that decode ignores moves the position'({ source, inbox, expect }) {
     await source.send('a1', 'noise')
     await inbox.runTo('a1')
@@ -187,7 +203,7 @@ const cases: Cases = {
     expect(await inbox.runTo('a1 a2')).toMatchObject({ received: 1 })
   },
 
-  async 'a source that is created again is read from its start with a warning, and a later restore still heals'({
+  async 'a source that is created again is read from its start with one report of damage, and a later restore still heals'({
     source,
     inbox,
     expect,
@@ -197,7 +213,7 @@ const cases: Cases = {
     await source.createAgain()
     await source.send('a4')
     await inbox.runTo('a1 a2 a3 a4')
-    expect(inbox.asksToVerify()).toBe(true)
+    expect(await inbox.damage()).toEqual([expect.stringContaining('was deleted or replaced')])
     const restore = await inbox.backUp()
     await source.send('a5')
     await inbox.runTo('a1 a2 a3 a4 a5')
@@ -338,7 +354,7 @@ export function testPositions(open: OpenSource): void {
       await source.send('a3')
       await inbox.start({ receiver: source.receiver(), group })
       await expect.poll(() => inbox.effects(), patience).toContain('a3')
-      expect(inbox.asksToVerify()).toBe(true)
+      expect(inbox.asksToVerify() || (await inbox.damage()).length > 0).toBe(true)
     })
   for (const [title, run] of Object.entries(cases)) positionTest(open, title, (given) => run(given, open))
 }
