@@ -39,7 +39,7 @@ export const events = defineEvents(
   { topic },
 )
 
-/** Above the usual 1 MiB, because of the orders of wholesale customers. A broker with a lower limit refuses the event. */
+/** Above the usual 900,000 bytes, because of the orders of wholesale customers. A broker with a lower limit refuses the event. */
 export const largestBytes = 4 * 1024 * 1024
 
 /** Names the client type of the pool, so that transactions have it too. */

@@ -27,7 +27,7 @@ const ways: Readonly<
   'outbox.enqueue': (tx, { outbox }) =>
     outbox.enqueue(tx, [
       { topic: 'orders', key: 'a', payload: 1 },
-      { topic: 'orders', key: 'ż'.repeat(512), payload: 'x'.repeat(1_000_000) },
+      { topic: 'orders', key: 'ż'.repeat(512), payload: 'x'.repeat(800_000) },
       { topic: 'orders', key: 'later', payload: 1, delayMs: 10 },
     ]),
   'the SQL function': (tx) => tx.query(`select outbox.enqueue('orders', 'a', '1')`),

@@ -25,7 +25,7 @@ const relayProblems = (options: object): string[] => problemsOf(() => readRelayO
 
 describe('the options of an outbox', () => {
   it('are its client, with defaults for the rest', () => {
-    expect(readOutboxOptions({ client })).toEqual({ client, schema: 'outbox', maxPayloadBytes: 1024 * 1024 })
+    expect(readOutboxOptions({ client })).toEqual({ client, schema: 'outbox', maxPayloadBytes: 900_000 })
     expect(readOutboxOptions({ client, schema: undefined as never })).toMatchObject({ schema: 'outbox' })
   })
 

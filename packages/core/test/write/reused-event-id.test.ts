@@ -36,3 +36,12 @@ it("the same type is a duplicate, and so is a renamed type with onDuplicate: 'ig
   ])
   expect(results.map(({ duplicate }) => duplicate)).toEqual([false, true, true])
 })
+
+it('a call with many taken ids names ten of them, and lists all among its problems', async () => {
+  const events = Array.from({ length: 500 }, paid)
+  await outbox.transaction((tx) => outbox.enqueue(tx, events))
+  const others = events.map((event) => ({ ...event, payload: 2 }))
+  const refusal = outbox.transaction((tx) => outbox.enqueue(tx, others))
+  await expect(refusal).rejects.toThrow('and 490 more')
+  await expect(refusal).rejects.toHaveProperty('problems.length', 500)
+})

@@ -66,11 +66,19 @@ export function reasonToHold(row: OutboxEvent): string | undefined {
 /** Returns the message as JSON, or only its beginning if the table cannot take all of it. */
 function keptPart(raw: unknown): { readonly payload: Buffer; readonly isCut: boolean } {
   const parts: Buffer[] = []
-  let bytes = 0
+  let [bytes, text] = [0, '']
   for (const part of rawJsonParts(raw)) {
-    parts.push(Buffer.from(part))
     bytes += Buffer.byteLength(part)
-    if (bytes > mostBytes) return { payload: Buffer.concat(parts, beginningBytes), isCut: true }
+    text += part
+    if (bytes > mostBytes)
+      return {
+        payload: Buffer.concat([...parts, Buffer.from(text.slice(0, beginningBytes))], beginningBytes),
+        isCut: true,
+      }
+    // A Buffer for each short part would need more heap than the message.
+    if (text.length < beginningBytes) continue
+    parts.push(Buffer.from(text))
+    text = ''
   }
-  return { payload: Buffer.concat(parts), isCut: false }
+  return { payload: Buffer.concat([...parts, Buffer.from(text)]), isCut: false }
 }

@@ -28,3 +28,16 @@ export function payloadProblem(bytes: number): string | undefined {
   if (bytes <= mostBytes) return undefined
   return `Its payload is too large: it has ${bytes} bytes, and the limit is ${mostBytes} (64 MiB)`
 }
+
+/** Each header costs hundreds of bytes of heap while it is read, however short it is. */
+const mostHeaders = 20_000
+
+/** Says why a message or an event has too many headers, or returns undefined. Each adapter keeps them in one member, as a list or an object. */
+export function headersProblem(message: unknown): string | undefined {
+  for (const member of Object.values(Object(message) as object)) {
+    if (typeof member !== 'object' || member === null || ArrayBuffer.isView(member)) continue
+    const { length } = Array.isArray(member) ? member : Object.keys(member as object)
+    if (length > mostHeaders) return `It has too many headers: ${length}, and the limit is ${mostHeaders}`
+  }
+  return undefined
+}

@@ -51,13 +51,14 @@ export function* rawJsonParts(value: unknown, parents: readonly unknown[] = []):
   else if ('toJSON' in value || parents.includes(value)) yield rawJson(value)
   else {
     const isList = Array.isArray(value)
-    const members = Object.entries(value).filter(
-      ([, member]) => isList || (member !== undefined && typeof member !== 'function'),
-    )
+    const above = [...parents, value]
+    let comma = ''
     yield isList ? '[' : '{'
-    for (const [index, [name, member]] of members.entries()) {
-      yield (index === 0 ? '' : ',') + (isList ? '' : `${JSON.stringify(name)}:`)
-      yield* rawJsonParts(member, [...parents, value])
+    for (const [name, member] of isList ? value.entries() : Object.entries(value)) {
+      if (!isList && (member === undefined || typeof member === 'function')) continue
+      yield comma + (isList ? '' : `${JSON.stringify(name)}:`)
+      yield* rawJsonParts(member, above)
+      comma = ','
     }
     yield isList ? ']' : '}'
   }

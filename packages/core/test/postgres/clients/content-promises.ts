@@ -30,7 +30,7 @@ export function contentPromises(open: OpenLibrary): void {
   it('payloads arrive byte for byte: all byte values, an empty one and a tombstone', async () => {
     const every = Uint8Array.from({ length: 1024 }, (_, index) => index % 256)
     // A view into a larger buffer, as most libraries hand out.
-    const payloads = [every, every.subarray(1, 512), new Uint8Array(), null, Buffer.alloc(1024 * 1024, 0)]
+    const payloads = [every, every.subarray(1, 512), new Uint8Array(), null, Buffer.alloc(900_000, 0)]
     await shop.library.begin(async (tx) => {
       await shop.outbox.enqueue(
         tx,
