@@ -70,7 +70,8 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
     fix: 'Give each server its own outbox in ordinary tables, and connect a relay to each: [several servers](../topics/beyond-one-server.md#shards).',
   },
   QUEUE_UNSAFE: {
-    happened: 'A consumer did not start, because a setting of its queue or stream could lose or reorder events.',
+    happened:
+      'A consumer did not start, or a relay did not publish, because a setting of the broker could lose or reorder events.',
     fix: 'Change the setting that the message names, or `accept` its risk. The README of each adapter describes the settings that it refuses.',
   },
   TOPICS_OVERLAP: {
