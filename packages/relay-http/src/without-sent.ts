@@ -18,8 +18,14 @@ export function withoutSent(answer: string, { url, headers, body }: SentRequest)
   // Node.js sends the login of an address as a header, in base64.
   const address = [login, Buffer.from(login).toString('base64'), url.pathname, url.search].join(' ')
   const values = new TextDecoder().decode(body).replace(fieldName, ' ')
-  const sent = new Set([address, unescape(address), ...Object.values(headers), unescaped(values)].join(' ').match(word))
-  return unescaped(answer).replace(word, (each) => (sent.has(each) ? '***' : each))
+  const words = [address, unescape(address), ...Object.values(headers), unescaped(values)].join(' ').match(word) ?? []
+  const sent = new Set(words.map(stemOf))
+  return unescaped(unescape(answer)).replace(word, (each) => (sent.has(stemOf(each)) ? '***' : each))
+}
+
+/** A server may change the case of a word that it quotes, or cut its end off. */
+function stemOf(text: string): string {
+  return text.slice(0, 8).toLowerCase()
 }
 
 /** Servers differ in which characters they escape in JSON, and an escape would change the words around it. */

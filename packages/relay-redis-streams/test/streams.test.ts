@@ -1,7 +1,7 @@
 import { exampleEvent as event } from '@inorder/conformance'
 import { crc32 } from 'node:zlib'
 import { Redis } from 'ioredis'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { idsOf, publish, publishUntilAcknowledged, run } from './fixture.ts'
 import { ownRedis } from './own-redis.ts'
 
@@ -135,6 +135,8 @@ test("the publisher connects like the application's client, without using it", a
 
 test('check reports eviction, missing persistence and settings that it may not read', async () => {
   const publisher = await connected()
+  await redis.config('SET', 'appendonly', 'no')
+  onTestFinished(() => redis.config('SET', 'appendonly', 'yes').then(() => undefined))
   const warned = await publisher.check()
   expect(warned.ok).toBe(true)
   expect(warned.findings.map(({ severity, what }) => `${severity}: ${what}`)).toEqual([

@@ -35,6 +35,7 @@ describe('options of the AWS client', async () => {
     const { client, end } = readerClientOf({
       config: { ...config, requestHandler } as SQSClientConfig,
       queues: [queue],
+      remove: true,
     })()
     onTestFinished(end)
     await publishAll(await open({ client }), run(1))

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import type { Publisher } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { outboxFixture } from '../../support/outbox-fixture.ts'
 
@@ -95,4 +96,16 @@ describe('a key without room in flight', () => {
     await relay.drain()
     expect(await fixture.states()).toEqual({ published: before.length + 2 })
   })
+})
+
+it.each([
+  ['headers', { payload: 'first', headers: { customer: 'acme', note: 'x'.repeat(20_000) } }],
+  ['payload', { payload: 'acme'.repeat(2000) }],
+])('an event whose destination depends on its large %s is published under a rate limit', async (_, large) => {
+  const destination: Publisher['destination'] = ({ headers, payload }) =>
+    headers['customer'] ?? Buffer.from(payload ?? []).toString('utf8', 0, 4)
+  await using fixture = await outboxFixture(undefined, { publisher: { destination } })
+  await fixture.enqueue(large, { payload: 'acme' })
+  await fixture.relay({ maxPerSecond: 100 }).drain({ signal: AbortSignal.timeout(20_000) })
+  expect(fixture.delivered).toEqual([large.payload, 'acme'])
 })
