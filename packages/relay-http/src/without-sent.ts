@@ -18,7 +18,8 @@ export function withoutSent(answer: string, { url, headers, body }: SentRequest)
   // Node.js sends the login of an address as a header, in base64.
   const address = [login, Buffer.from(login).toString('base64'), url.pathname, url.search].join(' ')
   const values = new TextDecoder().decode(body).replace(fieldName, ' ')
-  const words = [address, unescape(address), ...Object.values(headers), unescaped(values)].join(' ').match(word) ?? []
+  const all = [address, ...Object.values(headers), unescaped(values)].join(' ')
+  const words = `${all} ${unescape(all)}`.match(word) ?? []
   const sent = new Set(words.map(stemOf))
   return unescaped(unescape(answer)).replace(word, (each) => (sent.has(stemOf(each)) ? '***' : each))
 }
