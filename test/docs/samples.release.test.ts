@@ -7,6 +7,7 @@ import { AggregationTemporality, InstrumentType } from '@opentelemetry/sdk-metri
 import pg from 'pg'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { openHandlers } from '../../docs/samples/how-to/background-handlers.ts'
+import { openDashboard } from '../../docs/samples/how-to/dashboard.ts'
 import { openPeople } from '../../docs/samples/how-to/delete-events.ts'
 import { relayTenants } from '../../docs/samples/how-to/many-outboxes.ts'
 import { CurrentPrometheusExporter } from '../../docs/samples/how-to/prometheus-exporter.ts'
@@ -162,4 +163,12 @@ test('the printed SQL of the migrations runs once, as a whole and in parts, but 
   await expect(client.query(outbox.migrationSql())).rejects.toMatchObject({ code: '42P07' })
   await client.query('rollback')
   client.release()
+})
+
+test.each([
+  ['an operator', true, 200],
+  ['a customer who is logged in', false, 403],
+])('the sample of the dashboard answers %s with the right status', async (_, isOperator, status) => {
+  await using dashboard = openDashboard(() => ({ email: 'visitor@shop.example', isOperator }))
+  expect((await dashboard.fetch(new Request('http://localhost/style.css'))).status).toBe(status)
 })

@@ -123,7 +123,7 @@ export const coreOptions: readonly Described[] = [
   },
   {
     title: 'requeue',
-    text: '`operator.requeue` gives dead letters new attempts. It has one option in addition to [the common options](#requeue-discard-reschedule-replay).',
+    text: '`operator.requeue` gives dead letters new attempts. Like `operator.replay`, it has one option in addition to [the common options](#requeue-discard-reschedule-replay).',
     interface: 'RequeueOptions',
   },
   {

@@ -41,6 +41,12 @@ export const proofCases: Readonly<Record<string, Case>> = {
     report: { unreceivedTopics: ['payments'], needsRepair: false, replayIds: [] },
     says: /has never received such an event.*--topic/s,
   },
+  'the receiver does not list the stream of a handler': {
+    ...withoutPayments,
+    last: (ends) => withoutPayments.last(ends).then(() => reads('orders', 'oldest')(ends)),
+    code: 1,
+    report: { unreceivedTopics: ['payments'] },
+  },
   'a period has events for which that queue is not bound': {
     ...withoutPayments,
     flags: ['--published-from', '2000-01-01'],

@@ -45,39 +45,39 @@ const cases: Readonly<Record<string, Case>> = {
     report: { copied: 0 },
     effects: 'a1 a2',
   },
-  'says which copies come after a later event of their key': {
+  'with --out-of-order says which copies come after a later event of their key': {
     send: 'b1 a1 a2 a3',
     deliver: 'b1 a2',
+    flags: ['--out-of-order'],
     report: { copied: 2, overtaken: 1, kinds: [{ topic: 'orders', type: 'placed', missing: 2, inInbox: 2 }] },
     effects: 'a2 a1 a3 b1',
   },
-  'with --only-in-order leaves out the events that would come after a later event of their key': {
+  'leaves out the events that would come after a later event of their key': {
     send: 'b1 a1 a2 a3',
     deliver: 'b1 a2',
-    flags: ['--only-in-order'],
+    code: 1,
     report: { copied: 1, overtaken: 0, leftOut: 1 },
     effects: 'a2 a3 b1',
   },
-  'with --only-in-order still copies what a held event lacks': {
+  'still copies what a held event lacks': {
     send: 'a1 p0 p1',
     deliver: 'a1 p1',
-    flags: ['--only-in-order'],
     report: { copied: 1, leftOut: 0, requeued: 1 },
     effects: 'a1 p0 p1',
   },
-  'with --only-in-order leaves out an event that a delayed event with a lower row id has overtaken': {
+  'leaves out an event that a delayed event with a lower row id has overtaken': {
     send: 'a2 a1',
     change: 'ready_at = now(), published_at = now() where id = 1',
     deliver: 'a2',
-    flags: ['--only-in-order'],
+    code: 1,
     report: { copied: 0, leftOut: 1 },
     effects: 'a2',
   },
-  'with --only-in-order leaves out a delayed event that was due before a handled event was written': {
+  'leaves out a delayed event that was due before a handled event was written': {
     send: 'a1 a2',
     change: `ready_at = created_at + interval '1 microsecond' where id = 1`,
     deliver: 'a2',
-    flags: ['--only-in-order'],
+    code: 1,
     report: { copied: 0, leftOut: 1 },
     effects: 'a2',
   },
@@ -148,7 +148,7 @@ const cases: Readonly<Record<string, Case>> = {
     send: 'b1 a1 a2 a3',
     change: `published_at = case id when 3 then now() else '2020-01-01' end where id > 1`,
     deliver: 'b1 a3',
-    flags: ['--missing-since', '2021-01-01'],
+    flags: ['--missing-since', '2021-01-01', '--out-of-order'],
     report: { copied: 1, afterGap: 1, overtaken: 1 },
     effects: 'a3 a2 b1',
   },
@@ -278,7 +278,8 @@ it('an interrupted repair keeps the key held, and the next repair finishes it in
   const halt = new AbortController()
   const [outbox, inbox] = [{ client: fromPg(shop.pool) }, { client: fromPg(billing.pool), schema: fixed.schema }]
   const preview = await repairConsumer(outbox, inbox, { actor: 'test', dryRun: true })
-  const options = { actor: 'test', preview, signal: halt.signal, onProgress: () => halt.abort() }
+  const onProgress = ({ copied }: { copied: number }) => copied > 0 && halt.abort()
+  const options = { actor: 'test', preview, signal: halt.signal, onProgress }
   const first = await repairConsumer(outbox, inbox, options)
   await expect(repairConsumer(outbox, inbox, { actor: 'test', preview: first })).rejects.toThrow('finished dry run')
   await fixed.drain()
@@ -293,8 +294,8 @@ it('an interrupted repair keeps the key held, and the next repair finishes it in
     `select affected, filter from inbox_billing.audit where verb = 'repair' order by id`,
   )
   expect(audit.rows).toEqual([
-    { affected: '1', filter: {} },
-    { affected: '1', filter: { reason: 'a lost queue' } },
+    { affected: '1', filter: { onlyInOrder: true } },
+    { affected: '1', filter: { onlyInOrder: true, reason: 'a lost queue' } },
   ])
 })
 

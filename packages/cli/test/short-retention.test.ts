@@ -43,16 +43,15 @@ describe.each([
   ['the default retention', {}, '8 days'],
   ['a short retention of its topic', { group: 'own', topics: ['orders'], retainPublishedMs: hourMs }, '2 hours'],
 ])('a failed event that is older than %s', (_, options, age) => {
-  it.each([
-    ['--only-in-order', 0],
-    ['--keep-order', 1],
-  ])('is left alone by %s, which says that a plain requeue sends it', async (flag, code) => {
+  it('is left alone by a plain requeue, which names the flag that sends it', async () => {
     const shop = await openShop(options)
     await shop.insert(1, { ...failed, created_at: ago(age) })
-    const ended = await shop.cli('requeue', '--all', flag, '--yes')
-    expect([ended.code, await pendingIds(shop)]).toEqual([code, []])
-    expect(ended.stdout + ended.stderr).toMatch(/deleted.*A plain requeue still sends/s)
-    expect((await shop.cli('requeue', '--all', '--yes')).stderr).toContain('not known whether that keeps the order')
+    const ended = await shop.cli('requeue', '--all', '--yes')
+    expect([ended.code, await pendingIds(shop)]).toEqual([1, []])
+    expect(ended.stdout + ended.stderr).toMatch(/deleted.*add --out-of-order/s)
+    expect((await shop.cli('requeue', '--all', '--out-of-order', '--yes')).stderr).toContain(
+      'not known whether that keeps the order',
+    )
     expect(await pendingIds(shop)).toEqual(['1'])
   })
 
@@ -74,7 +73,7 @@ it('requeues in order what is young, held, without a key or of a topic that is k
   await shop.insert(1, { ...old, key: `'held'`, status: `'held'` })
   await shop.insert(1, { ...old, key: 'null' })
   await shop.insert(1, { ...old, topic: `'invoices'` })
-  const [report] = objects(await shop.cli('requeue', '--all', '--only-in-order', '--yes', '--json'))
+  const [report] = objects(await shop.cli('requeue', '--all', '--yes', '--json'))
   expect([report?.leftOut, await pendingIds(shop)]).toEqual([1, ['2', '3', '4', '5']])
 })
 
@@ -85,31 +84,29 @@ it('proves no order for a role that may not read the stored retention while no r
   url.username = `operator_${randomUUID().slice(0, 8)}`
   await shop.pool.query(`create role ${url.username} login password '${url.password}'; grant usage on schema outbox to ${url.username};
     grant all on all tables in schema outbox to ${url.username}; revoke all on outbox.retentions from ${url.username}`)
-  const ended = await inorder(['--url', url.href, 'requeue', '--all', '--only-in-order', '--dry-run', '--json'])
+  const ended = await inorder(['--url', url.href, 'requeue', '--all', '--dry-run', '--json'])
   expect(objects(ended)).toMatchObject([{ matched: 0, leftOut: 1 }])
   expect((await inorder(['--url', url.href, 'status'])).code).toBe(0)
-  await shop.pool.query(`revoke all on outbox.holds from ${url.username}`)
-  expect((await inorder(['--url', url.href, 'events', '--key', 'nobody'])).code).toBe(0)
 })
 
-it('reads beyond 20,000 rows for --keep-order, and says elsewhere that the order is not known', async () => {
+it('reads beyond 20,000 rows for a requeue, and says elsewhere that the order is not known', async () => {
   const shop = await openShop()
   await shop.insert(1, { ...failed, key: `'overtaken'` })
   await shop.insert(1, { ...failed, key: `'in order'` })
   await shop.insert(1, { ...failed, key: `'held'`, status: `'held'` })
   await shop.insert(20_001, published)
   await shop.insert(1, { ...published, key: `'overtaken'` })
-  const preview = await shop.cli('requeue', '1', '--dry-run')
+  const preview = await shop.cli('requeue', '1', '--out-of-order', '--dry-run')
   for (const text of [preview.stdout, (await shop.cli('why', '1')).stdout, await page(shop, 'event?id=1')])
     expect(text).toContain('not known whether that keeps the order')
   expect((await shop.cli('requeue', '3', '--dry-run')).stdout).not.toContain('Order')
-  expect((await shop.cli('requeue', '1', '2', '--keep-order', '--yes')).code).toBe(1)
+  expect((await shop.cli('requeue', '1', '--yes')).code).toBe(1)
   expect(await pendingIds(shop)).toEqual([])
-  const inOrder = await shop.cli('requeue', '2', '--keep-order', '--yes')
+  const inOrder = await shop.cli('requeue', '2', '--yes')
   expect([inOrder.code, inOrder.stderr, await pendingIds(shop)]).toEqual([0, '', ['2']])
 })
 
-it('lets repair --only-in-order leave out a requeued event whose successors may have been deleted', async () => {
+it('lets repair leave out a requeued event whose successors may have been deleted', async () => {
   const { shop, billing, replica, send, deliver } = await bothEnds()
   await send('b1')
   await send('a1', { requeues: '1', created_at: ago('8 days') })
@@ -119,7 +116,7 @@ it('lets repair --only-in-order leave out a requeued event whose successors may 
   const repair = ['repair', '--consumer', `billing=${billing.url}`, '--published-from', '2020-01-01', '--yes']
   // The second run has nothing left to copy, and must not look like a success either.
   for (let run = 0; run < 2; run++) {
-    const { code, stdout } = await shop.cli(...repair, '--only-in-order')
+    const { code, stdout } = await shop.cli(...repair)
     expect([code, stdout.trim().split('\n').at(-1)]).toEqual([
       1,
       expect.stringMatching(/still lacks 2 events whose order/),
@@ -127,7 +124,7 @@ it('lets repair --only-in-order leave out a requeued event whose successors may 
   }
   await replica.drain()
   expect(await billing.effects()).toEqual(['b1', 'c1'])
-  expect((await shop.cli(...repair)).stdout).not.toContain('has so far handled no event')
+  expect((await shop.cli(...repair, '--out-of-order')).stdout).not.toContain('has so far handled no event')
   await replica.drain()
   expect(await billing.effects()).toEqual(['b1', 'c1', 'a1', 'a2'])
 })

@@ -104,9 +104,9 @@ describe('ten times the history costs at most twice the buffers', () => {
       ['why no-such-key', /no event with this key/i],
       ['events --key overtaken --schema inbox_billing', /handled.*failed/s],
       ['replay --key old --dry-run --json', /"matched":1\b/],
-      ['erase --key stuck --dry-run --json', /"matched":2\b/],
-      ['requeue --key broken --only-in-order --dry-run --json', /"matched":1,"leftOut":0/],
-      ['requeue --key overtaken --only-in-order --dry-run --json', /"matched":0,"leftOut":1/],
+      ['erase --key stuck --dry-run --json', /"skipped":2\b/],
+      ['requeue --key broken --dry-run --json', /"matched":1,"leftOut":0/],
+      ['requeue --key overtaken --dry-run --json', /"matched":0,"leftOut":1/],
     ])('for %s', expectSameCost)
   })
 })

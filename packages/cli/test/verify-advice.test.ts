@@ -64,7 +64,7 @@ describe('the advice of verify', () => {
     await ends.deliver(delivered)
     await reportDamage(ends)
     await ends.shop.pool.query('delete from outbox.events where id = 1')
-    await ends.shop.cli('repair', '--consumer', `billing=${ends.billing.url}`, '--yes')
+    await ends.shop.cli('repair', '--consumer', `billing=${ends.billing.url}`, '--out-of-order', '--yes')
     expect((await ends.verify()).stdout).toMatch(/keep this report until you have compared the tables of billing/)
   })
 

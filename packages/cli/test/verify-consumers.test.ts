@@ -87,13 +87,13 @@ describe('verify with a consumer', () => {
     await deliver('a2')
     const { stdout } = await verify()
     expect(stdout).toMatch(
-      /\nbilling: NOT verified: 3 events .*: 1 handled, 2 missing\n.*\n {2}inorder repair --only-in-order /,
+      /\nbilling: NOT verified: 3 events .*: 1 handled, 2 missing\n.*\n {2}inorder repair --consumer /,
     )
     const repaired = await obey(stdout, /inorder (repair .*)/)
     expect(await billing.effects()).toEqual(['a2', 'b1'])
     expect(repaired).toMatch(/`inorder repair --give-up late .*`\.\n$/)
     const onlyLate = (await verify()).stdout
-    expect(onlyLate).not.toContain('--only-in-order')
+    expect(onlyLate).not.toContain('  inorder repair')
     await obey(onlyLate, /`inorder (repair .*)`/)
     expect(await verify()).toMatchObject({
       code: 0,

@@ -155,9 +155,16 @@ const unknownPlace: Answer = {
   ),
 }
 
+/** Matches the function and the argument in a refusal such as `why: event.id must be …`, which the page's fields do not have. */
+const inTheApi = /^\w+: |(?<=: |; )(?:event|filter|target)\./g
+
 function errorPage(error: unknown, schema = 'outbox', place?: WatchedPlace): Answer {
   return isMistake(error)
-    ? { status: 400, title: 'Not understood', body: html`${heading('This request has a mistake.', reasonOf(error))}` }
+    ? {
+        status: 400,
+        title: 'Not understood',
+        body: html`${heading('This request has a mistake.', reasonOf(error).replace(inTheApi, ''))}`,
+      }
     : {
         status: 503,
         title: 'Critical',

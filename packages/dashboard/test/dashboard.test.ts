@@ -102,10 +102,10 @@ it('a read-only dashboard shows no buttons, and refuses actions', async () => {
 
 it('a dashboard with authorize records who acts, and refuses everyone else', async () => {
   await using guarded = await dashboardFixture({ authorize: (request) => request.headers.get('x-user') ?? undefined })
-  await guarded.outbox.transaction(guarded.pool, (tx) =>
-    guarded.outbox.enqueue(tx, { topic: 't', key: 'k', payload: 1 }),
-  )
   expect((await guarded.get('')).status).toBe(403)
-  await guarded.post({ verb: 'discard', id: '1' }, { 'sec-fetch-site': 'same-origin', 'x-user': 'jane' })
+  await guarded.post(
+    { verb: 'pause', topic: 't', reason: 'a test' },
+    { 'sec-fetch-site': 'same-origin', 'x-user': 'jane' },
+  )
   expect((await guarded.get('activity', { 'x-user': 'jane' })).text).toContain('jane')
 })

@@ -6,7 +6,7 @@ import { type DashboardFixture, dashboardFixture } from './dashboard-fixture.ts'
 let fixture: DashboardFixture
 beforeAll(async () => {
   fixture = await dashboardFixture()
-  // The unpublished events are older than the 10,000 rows that a page of all events searches.
+  // The unpublished events are older than the 10,000 rows that one statement of a search reads.
   await fixture.pool.query(`insert into outbox.events (topic, key, type, status, attempts, available_at, failed_at, last_error, payload) values
       ('orders', 'a', 'placed', 'held', 3, null, now(), 'no address', 'PRIVATE'),
       ('orders', 'a', 'paid', 'pending', 0, null, null, null, null),
@@ -37,13 +37,13 @@ describe('a list of events', () => {
   })
 
   it.each([
-    ['events?state=pending', [2, 3, 4]],
-    ['search?q=Pending', [2, 3, 4]],
+    ['events?state=pending', [4, 3, 2]],
+    ['search?q=Pending', [4, 3, 2]],
     ['search?q=sent', [6, 4]],
     ['search?q=61', [127, 61]],
     ['events?key=61', [127]],
     ['key?topic=news&key=61', [127]],
-    ['events?state=pending&topic=orders&key=&type=&cause=', [2, 3]],
+    ['events?state=pending&topic=orders&key=&type=&cause=', [3, 2]],
     ['events?state=blocked&topic=orders&key=a', [2]],
     ['events?state=pending&type=placed', [3]],
     ['events?state=failed&cause=paper', [6]],
@@ -55,13 +55,13 @@ describe('a list of events', () => {
   it('continues on the next page with the same filter', async () => {
     const first = (await fixture.get('events?state=failed&topic=mails')).text
     const second = (await fixture.get(linkOf(first, 'Next page'))).text
-    expect([...idsIn(first), ...idsIn(second)]).toEqual(Array.from({ length: 60 }, (_, n) => n + 7))
-    expect(second).toContain('51 to 60 of 60 events.')
+    expect([...idsIn(first), ...idsIn(second)]).toEqual(Array.from({ length: 60 }, (_, n) => 66 - n))
+    expect(second).not.toContain('Next page')
   })
 
   it.each([
     ['events?state=lost', 404],
-    ['events?state=failed&skip=many', 400],
+    ['events?state=failed&before=many', 400],
   ])('%s is refused', async (path, status) => {
     expect(await fixture.get(path)).toMatchObject({ status })
   })
@@ -84,7 +84,7 @@ it.each(['event?id=7', 'action?verb=requeue&id=7'])(
   '%s warns that an old event may take effect twice',
   async (path) => {
     await fixture.pool.query(
-      `update outbox.events set created_at = now() - interval '9 days', attempts = 1 where id = 7`,
+      `update outbox.events set created_at = now() - interval '9 days', attempts = 1, status = 'held' where id = 7`,
     )
     expect((await fixture.get(path)).text).toContain('was written 9 days ago')
   },

@@ -113,8 +113,8 @@ class Operator {
     const command = /^ +inorder (.*)$/m.exec(stdout)?.[1]
     expect([code, command !== undefined], stdout).toEqual([Number(lost.length > 0), inOrder.length > 0])
     // A repair that nobody has advised must not copy anything either.
-    const repair = await this.#run(`${command ?? 'repair --consumer billing --only-in-order'} --yes --trust-inboxes`)
-    expect(repair.code, repair.stderr).toBe(0)
+    const repair = await this.#run(`${command ?? 'repair --consumer billing'} --yes --trust-inboxes`)
+    expect(repair.code, repair.stderr).toBe(Number(late.length > 0))
     await billing.settle([...newest, ...inOrder])
 
     const copied = (await billing.effects()).slice(effects.length).map(({ eventId }) => eventId)

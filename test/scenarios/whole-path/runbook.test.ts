@@ -60,7 +60,7 @@ const printedIncidents: readonly PrintedIncident[] = [
       const stranger = new Redis(redis.url)
       await stranger.xtrim('orders', 'MAXLEN', 0).finally(() => stranger.disconnect())
       await consumer.start()
-      return () => path.paste('inorder repair --only-in-order --consumer billing --yes')
+      return () => path.paste('inorder repair --consumer billing --yes')
     },
   },
 ]

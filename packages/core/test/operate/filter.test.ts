@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { insertEvents, outboxFixture, published } from '../support/outbox-fixture.ts'
 
 const at = (text: string): Date => new Date(`2024-06-01T${text}Z`)
+const inAnyOrder = { onlyInOrder: false }
 
 /** Ten failed events that differ in everything a filter can ask for. */
 async function tenFailed(pool: pg.Pool): Promise<void> {
@@ -43,8 +44,9 @@ describe('a filter selects only events that match all its fields:', () => {
   ])('%s', async (_, filter, expected) => {
     await using fixture = await outboxFixture()
     await tenFailed(fixture.pool)
-    expect(await fixture.operator.requeue(filter, { dryRun: true })).toMatchObject({ matched: expected.length })
-    expect(await fixture.operator.requeue(filter)).toMatchObject({ changed: expected.length })
+    const preview = await fixture.operator.requeue(filter, { ...inAnyOrder, dryRun: true })
+    expect(preview).toMatchObject({ matched: expected.length })
+    expect(await fixture.operator.requeue(filter, inAnyOrder)).toMatchObject({ changed: expected.length })
     const { rows } = await fixture.pool.query<{ id: string }>(
       `select id from outbox.events where status = 'pending' order by id`,
     )
@@ -55,7 +57,7 @@ describe('a filter selects only events that match all its fields:', () => {
     await using fixture = await outboxFixture()
     await tenFailed(fixture.pool)
     const { rows } = await fixture.pool.query<{ lane: string }>('select lane from outbox.events where id = 7')
-    expect(await fixture.operator.requeue({ lane: rows[0]?.lane ?? '' })).toMatchObject({ changed: 1 })
+    expect(await fixture.operator.requeue({ lane: rows[0]?.lane ?? '' }, inAnyOrder)).toMatchObject({ changed: 1 })
   })
 
   it('event ids', async () => {
@@ -86,9 +88,8 @@ describe('a filter selects only events that match all its fields:', () => {
     const status = ['pending', 'scheduled', 'failed'] as const
     const rare = { type: 'rare', status }
     expect(await fixture.operator.discard(rare, { dryRun: true })).toMatchObject({ matched: 14 })
-    expect(await fixture.operator.reschedule({ type: 'rare' }, { at: 'now', dryRun: true })).toMatchObject({
-      matched: 12,
-    })
+    const waiting = { type: 'rare', status: ['pending', 'scheduled'] } as const
+    expect(await fixture.operator.reschedule(waiting, { at: 'now', dryRun: true })).toMatchObject({ matched: 12 })
     expect(await fixture.operator.discard({ ...rare, status: 'scheduled' })).toMatchObject({ changed: 2 })
     expect(await fixture.operator.discard(rare)).toMatchObject({ changed: 12 })
     expect(await fixture.operator.discard({ status })).toMatchObject({ changed: 21_996 })

@@ -38,7 +38,8 @@ describe('erase in an inbox', () => {
     })
     await replica.store(['a1', 'a2', 'a3', 'a4'].map((label) => message(label)))
     await begun.opened
-    expect(await replica.operator(jane).erase({ ids: ['1', '2', '3'] })).toMatchObject({ changed: 2, skipped: 1 })
+    const unhandled = { ids: ['1', '2', '3'], status: 'pending' } as const
+    expect(await replica.operator(jane).erase(unhandled)).toMatchObject({ changed: 2, skipped: 1 })
     mayEnd.open()
     await expect.poll(() => fixture.effects()).toEqual(['a1', 'a4'])
   })
@@ -46,7 +47,7 @@ describe('erase in an inbox', () => {
   it('of a key counts the unreadable messages that it leaves, and reaches them by their topic', async () => {
     await using fixture = await consumerFixture()
     const operator = (await poisoned(fixture)).operator(jane)
-    expect(await operator.erase({ key: 'p' })).toMatchObject({ changed: 2, unreadable: 1 })
+    expect(await operator.erase({ key: 'p' })).toMatchObject({ changed: 0, skipped: 2, unreadable: 1 })
     expect(await operator.erase({ topic: 'inorder.unreadable' })).toMatchObject({ changed: 1 })
     expect(await operator.content({ id: '1' })).toMatchObject({ payload: null, headers: {} })
     expect(await operator.erase({ key: 'a' })).not.toHaveProperty('unreadable')

@@ -1,4 +1,3 @@
-import type { ListedState } from '../../src/entries/watch.ts'
 import type { Statement } from '../../src/index.ts'
 import { countUnreadableStatement } from '../../src/operate/actions/collect-events.sql.ts'
 import type { EventCriteria } from '../../src/operate/filter.sql.ts'
@@ -21,11 +20,9 @@ import { listAuditStatement } from '../../src/operate/inspect/list-audit.sql.ts'
 import { listArrivedStatement, listEndedStatement } from '../../src/operate/inspect/list-changes.sql.ts'
 import {
   findEventsStatement,
-  listEventsStatement,
-  listInStateStatement,
   sampledRows,
   scannedRows,
-  searchedInState,
+  scanEventsStatement,
 } from '../../src/operate/inspect/list-events.sql.ts'
 import { stoppedLanesStatement } from '../../src/operate/inspect/stopped-lanes.sql.ts'
 import { milestonesStatement, sightTopicsStatement } from '../../src/operate/inspect/verdict-facts.sql.ts'
@@ -51,23 +48,6 @@ interface ReadingCase {
 
 const one = (of: readonly string[], otherwise: string): string => of[0] ?? otherwise
 const noUuid = '00000000-0000-0000-0000-000000000000'
-
-function inState(
-  state: ListedState,
-  index: Expectation['indexes'],
-  key: string | null = null,
-): Record<string, ReadingCase> {
-  const criteria = { state, topic: 'orders', key, type: null, cause: null }
-  return {
-    [`${state} events`]: {
-      statement: () => listInStateStatement(names, criteria, 0, listed),
-      expected: {
-        indexes: { ...index, e: 'events_pkey' },
-        buffers: pages({ scans: 1 + listed, rows: searchedInState + listed }),
-      },
-    },
-  }
-}
 
 /** Reading statements, and what they may read with 20,000 events in each state. */
 export function readingCases(all: EventCriteria): Readonly<Record<string, ReadingCase>> {
@@ -135,14 +115,9 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
       statement: ({ failed }) => progressStatement(names)(failed, 0),
       expected: { indexes: { e: 'events_pkey' }, buffers: pages({ scans: 1000, rows: 1000 }) },
     },
-    'a page of events': {
-      statement: () => listEventsStatement(names)(all, null, listed),
-      expected: { indexes: { e: 'events_pkey' }, buffers: pages({ scans: looked, rows: looked }) },
-    },
-    'pending events of a key': {
-      statement: () =>
-        listEventsStatement(names, 'unpublished')({ ...all, key: 'none', statuses: ['pending'] }, null, listed),
-      expected: { indexes: { e: 'lane' }, buffers: pages({ scans: 1, rows: 1 }) },
+    'a range of events': {
+      statement: () => scanEventsStatement(names)(all, null, listed),
+      expected: { indexes: { e: 'events_pkey' }, buffers: pages({ scans: 3 + listed, rows: 5 * looked + listed }) },
     },
     'events by what a person knows of them': {
       statement: ({ eventIds }) => findEventsStatement(names)(one(eventIds, noUuid), listed),
@@ -199,12 +174,6 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
       statement: () => countHistoryStatement(names, 0, 4_000_000_000_000),
       expected: { indexes: { e: 'published' }, buffers: pages({ scans: 1, rows: looked }) },
     },
-    ...inState('ready', { unpublished: 'lane' }),
-    ...inState('blocked', { unpublished: 'lane' }, 'line-7'),
-    ...inState('retrying', { retrying: 'retried' }),
-    ...inState('scheduled', { waiting: 'waiting' }),
-    ...inState('held', { held: 'held' }),
-    ...inState('failed', { ended: 'failed' }),
     'a page of the audit': {
       statement: () => listAuditStatement(names)(null, listed),
       expected: { indexes: {}, buffers: pages({ scans: 1, rows: listed }) },

@@ -11,5 +11,7 @@ export function stateAmong(
   if (row.status !== 'pending') return stateOfRow(row)
   if (isRetrying(row)) return 'retrying'
   const earlier = others.filter(({ lane, id }) => lane === row.lane && BigInt(id) < BigInt(row.id))
-  return earlier.some((each) => each.status === 'held' || isRetrying(each)) ? 'blocked' : 'pending'
+  return row.paused === true || earlier.some((each) => each.status === 'held' || isRetrying(each))
+    ? 'blocked'
+    : 'pending'
 }

@@ -173,7 +173,11 @@ describe('discard', () => {
         verb: 'discard',
         affected: '5',
         filter: { ids: [...ids, kept] },
-        detail: { ids, eventIds: rows.map(({ event_id }) => event_id) },
+        detail: {
+          ids,
+          eventIds: rows.map(({ event_id }) => event_id),
+          events: ids.map(() => ({ topic: 'orders', key: expect.any(String) as string, type: null })),
+        },
       },
     ])
   })

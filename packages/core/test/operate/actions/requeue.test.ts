@@ -31,14 +31,15 @@ describe('requeue', () => {
       changed: 3,
       laterPublished: { events: 2, keys: 1, atLeast: false, examples: [{ topic: 'orders', key: 'k', events: 2 }] },
     }
-    expect(await fixture.operator.requeue({ status: 'failed' }, { dryRun: true })).toMatchObject(expected)
+    const late = { onlyInOrder: false }
+    expect(await fixture.operator.requeue({ status: 'failed' }, { ...late, dryRun: true })).toMatchObject(expected)
     await using relay = fixture.relay()
     await relay.start()
-    expect(await fixture.operator.requeue({ status: 'failed' })).toMatchObject(expected)
+    expect(await fixture.operator.requeue({ status: 'failed' }, late)).toMatchObject(expected)
     expect(await fixture.deliveries(3)).toEqual(['1', '2', '4'])
   })
 
-  it('leaves out keys of which a later event is published, when asked to', async () => {
+  it('leaves out keys of which a later event is published', async () => {
     await using fixture = await outboxFixture()
     const isFailed = 'n % 10 < 2'
     await insertEvents(fixture.pool, 59, {
@@ -48,7 +49,7 @@ describe('requeue', () => {
       published_at: `case when ${isFailed} then null else now() end`,
     })
     await fixture.pool.query(`delete from outbox.events where key in ('k3', 'k4', 'k5') and status = 'published'`)
-    const options = { onlyInOrder: true }
+    const options = {}
     expect(await fixture.operator.requeue({ status: 'failed' }, { ...options, dryRun: true })).toMatchObject({
       matched: 6,
       leftOut: 5,

@@ -5,11 +5,13 @@ const rejected = { kind: 'rejected', cause: new Error('the broker says no') } as
 const inAnHour = (): Date => new Date(Date.now() + 3_600_000)
 
 describe('reschedule', () => {
-  it('makes a scheduled event pending immediately', async () => {
+  it('makes a scheduled event pending immediately, but only if the filter names that status', async () => {
     await using fixture = await outboxFixture()
     await fixture.enqueue({ payload: 'later', delayMs: 3_600_000 })
     await using _ = await fixture.polling()
-    expect(await fixture.operator.reschedule({ topic: 'orders' }, { at: 'now' })).toMatchObject({ changed: 1 })
+    expect(await fixture.operator.reschedule({ topic: 'orders' }, { at: 'now' })).toMatchObject({ changed: 0 })
+    const scheduled = { topic: 'orders', status: 'scheduled' } as const
+    expect(await fixture.operator.reschedule(scheduled, { at: 'now' })).toMatchObject({ changed: 1 })
     expect(await fixture.deliveries(1)).toEqual(['later'])
   })
 

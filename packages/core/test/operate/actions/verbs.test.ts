@@ -21,7 +21,7 @@ const verbs: readonly (readonly [string, (operator: Operator, dryRun: boolean) =
 async function filledFixture(): Promise<OutboxFixture> {
   const fixture = await outboxFixture()
   await fixture.operator.pause({ topic: 'held' }, { reason: 'the test' })
-  await insertEvents(fixture.pool, 3, failed)
+  await insertEvents(fixture.pool, 3, { ...failed, key: `'failed'` })
   await insertEvents(fixture.pool, 3, published)
   await insertEvents(fixture.pool, 3, {})
   await insertEvents(fixture.pool, 3, { status: `'scheduled'`, available_at: `now() + interval '1 minute'` })

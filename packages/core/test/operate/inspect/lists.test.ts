@@ -109,14 +109,27 @@ describe('recover', () => {
     ])
   })
 
-  it('reports in a dry run how many events it would requeue and what is published behind them', async () => {
+  it('leaves out overtaken events, and otherwise reports in a dry run what is published behind them', async () => {
     await using fixture = await outboxFixture()
     await insertEvents(fixture.pool, 3, failed)
     await insertEvents(fixture.pool, 2, published)
     const contents = await fixture.contents()
-    const report = await fixture.operator.recover({ fingerprint: await groupOf(fixture.operator) }, { dryRun: true })
+    const target = { fingerprint: await groupOf(fixture.operator) }
+    expect(await fixture.operator.recover(target)).toMatchObject({ end: 'nothing', matched: 0, leftOut: 3 })
+    const report = await fixture.operator.recover(target, { dryRun: true, onlyInOrder: false })
     expect(report).toMatchObject({ end: 'dry run', matched: 3, requeued: 0, laterPublished: { events: 2, keys: 1 } })
     expect(await fixture.contents()).toEqual(contents)
+  })
+
+  it('leaves out a key that is overtaken while an earlier step waits for its answer', async () => {
+    await using fixture = await outboxFixture(async ({ key }) => {
+      if (key === '1') await insertEvents(fixture.pool, 1, { ...published, key: `'3'` })
+      return undefined
+    })
+    await insertEvents(fixture.pool, 3, { ...failed, key: 'n::text' })
+    await using _ = await fixture.polling()
+    const report = await fixture.operator.recover({ fingerprint: await groupOf(fixture.operator) })
+    expect(report).toMatchObject({ end: 'done', matched: 2, requeued: 2, leftOut: 1 })
   })
 
   it('stops at the first event that fails again, and leaves the rest unchanged', async () => {
@@ -188,13 +201,11 @@ describe('events', () => {
     await expect(fixture.operator.events({ ids: ['1'] } as object)).rejects.toMatchObject({ code: 'OPTIONS_INVALID' })
   })
 
-  it('are all found when rare, although a page reads a limited number of rows', async () => {
+  it('are on the first page, although they are behind 10,000 newer rows', async () => {
     await using fixture = await outboxFixture()
     const [rare] = await insertEvents(fixture.pool, 1, { type: `'rare'` })
     await insertEvents(fixture.pool, 10_005, published)
-    const first = await fixture.operator.events({ type: 'rare' })
-    expect(first.rows).toEqual([])
-    const { rows, nextBefore } = await fixture.operator.events({ type: 'rare' }, { before: first.nextBefore ?? '' })
+    const { rows, nextBefore } = await fixture.operator.events({ type: 'rare' })
     expect([rows.map(({ id }) => id), nextBefore]).toEqual([[rare], null])
   })
 
@@ -222,12 +233,11 @@ describe('events', () => {
         const rest = await scanEvents(fixture.watched, filter, { before: first.nextBefore ?? '' })
         expect([[...first.rows, ...rest.rows], rest.nextBefore], where).toMatchObject([rows, null])
       }
-      expect(await operator.erase({ key }, { dryRun: true })).toMatchObject({ matched: 18 })
+      expect(await operator.erase({ key }, { dryRun: true })).toMatchObject({ matched: 3, skipped: 15 })
     }
     await expectAllPages()
     await pool.query(createKeyIndexSql(namesOf('outbox')))
     await expectAllPages()
-    await operator.setOrdering('none', { force: true })
     await pool.query('alter sequence outbox.events_id_seq restart 1000000')
     await insertEvents(pool, 10_005, {})
     await expectAllPages()

@@ -294,7 +294,7 @@ describe('why', () => {
     for (const reference of [{ id }, { id: `0${id}` }, { eventId }, { eventId: eventId.toUpperCase() }])
       expect(await fixture.operator.why(reference)).toMatchObject({
         state: 'discarded',
-        sentence: expect.stringMatching(/^jane discarded it at 20/) as string,
+        sentence: expect.stringMatching(/^jane discarded an event of the key k at 20/) as string,
       })
     expect(await fixture.operator.why({ eventId: randomUUID() })).toMatchObject({ state: 'unknown' })
   })

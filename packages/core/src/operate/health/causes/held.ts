@@ -2,7 +2,7 @@ import { commandFor } from '../../../kit/printed-command.ts'
 import { capital, forgottenAdvice, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { amount, plural } from '../../../kit/wording.ts'
 import { isErased, mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
-import type { Released } from '../../actions/consequences.sql.ts'
+import type { LaterPublished, Released } from '../../actions/consequences.sql.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { rowsIn, sum, total, type VerdictFacts } from '../facts.ts'
 import {
@@ -15,6 +15,7 @@ import {
   toRequeueGroup,
   wouldBeEmpty,
 } from '../phrases.ts'
+import { maxBehind } from '../../inspect/stopped-lanes.sql.ts'
 import type { Judged } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
@@ -25,6 +26,7 @@ export function held(facts: VerdictFacts): Judged | undefined {
   if (first === undefined) return undefined
   const count = Math.max(keys.length, total(rowsIn(counted, 'held')))
   const behind = sum(keys.map((key) => key.behind))
+  const isCut = count > keys.length || counted.more.held
   const isOne = count === 1 && !counted.more.held
   const how = isOne ? toRequeue(first, terms) : toRequeueGroup(first, facts)
   const isBlocking = count > keys.length || !keys.every(({ blockedBy }) => blocksNothing(blockedBy))
@@ -44,7 +46,7 @@ export function held(facts: VerdictFacts): Judged | undefined {
     entries: [
       {
         ...(isBlocking && {
-          what: `${plural(keys.length, 'key is blocked by a held event', 'keys are blocked by held events')}, with ${plural(behind, 'event')} waiting behind.`,
+          what: `${isCut ? 'At least ' : ''}${plural(keys.length, 'key is blocked by a held event', 'keys are blocked by held events')}, with ${isCut || keys.some((key) => key.behind >= maxBehind) ? 'at least ' : ''}${plural(behind, 'event')} waiting behind.`,
         }),
         evidence: { lanes: keys.length, behind, first: first.id },
         commands: [commandFor(terms, 'blocked'), commandFor(terms, 'why', { eventId: first.eventId })],
@@ -53,13 +55,22 @@ export function held(facts: VerdictFacts): Judged | undefined {
   }
 }
 
-export function whyHeld(event: EventFacts, released: Released | undefined, terms: Vocabulary): WhyAnswer {
+export function whyHeld(
+  event: EventFacts,
+  released: Released | undefined,
+  later: LaterPublished | undefined,
+  terms: Vocabulary,
+): WhyAnswer {
   const { events: count = 0, atLeast = false } = released ?? {}
   const behind = count === 0 ? '' : `, with ${atLeast ? 'at least ' : ''}${plural(count, 'event')} behind it`
   const effect = blocksNothing(event) ? 'is held' : `has blocked its key since ${time(event.readyAtMs)}${behind}`
+  const how =
+    (later?.events ?? 0) > 0
+      ? `Fix the cause. A later event of its key is ${terms.published} already, so only a requeue with --out-of-order sends it.`
+      : toRequeue(event, terms)
   return {
     state: 'held',
     sentence: `It failed ${times(event.attempts)} and ${effect}. Last error: ${lastError(event)}`,
-    action: isErased(event) ? wouldBeEmpty : toRequeue(event, terms),
+    action: isErased(event) ? wouldBeEmpty : how,
   }
 }

@@ -83,7 +83,7 @@ function noneAlive({ counted, lastLeaseMs, terms }: VerdictFacts): DoctorEntry {
   const waiting = total(rowsIn(counted, 'ready'))
   return {
     severity: waiting > 0 || terms.isInbox ? 'error' : 'warning',
-    what: `No ${terms.relay} is alive${waiting > 0 ? `, and ${plural(waiting, 'event is', 'events are')} waiting to be ${terms.published}` : ''}.`,
+    what: `No ${terms.relay} is alive${waiting > 0 ? `, and ${counted.more.inLine ? 'at least ' : ''}${plural(waiting, 'event is', 'events are')} waiting to be ${terms.published}` : ''}.`,
     evidence: {
       waiting,
       oldestMs: counted.oldestMs === null ? null : Math.round(counted.oldestMs),
