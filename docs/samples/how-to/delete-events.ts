@@ -9,7 +9,7 @@ export function openPeople(pool: pg.Pool, publisher: Publisher) {
   async function erasePerson(id: string): Promise<void> {
     const operator = outbox.operator({ actor: 'support' })
     const report = await operator.erase({ topic: 'people', key: id }, { reason: 'the person asked' })
-    if (report.skipped > 0) throw new Error(`${report.skipped} events were locked. Try again.`)
+    if (report.skipped > 0) throw new Error(`${report.skipped} events are still on their way. Try again.`)
   }
 
   return { outbox, relay, erasePerson }
