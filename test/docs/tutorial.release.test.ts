@@ -3,10 +3,8 @@ import { join } from 'node:path'
 import { available, type Program } from '@inorder/harness'
 import { expect, test } from 'vitest'
 import { openEmptyProject, pressCtrlC } from '../install/readme-install.ts'
-import { emptyServers, expectReadmeOutput, readme } from '../scenarios/readme-programs.ts'
-import { printedPage, shownOutput } from './printed-page.ts'
-
-const tutorial = printedPage('docs/manual/1-tutorial.md')
+import { emptyServers, expectShownOutput, savePrograms, tutorial } from '../scenarios/readme-programs.ts'
+import { shownOutput } from './printed-page.ts'
 
 /** Makes the changes of the tutorial's diffs in a program. */
 function patched(program: string): string {
@@ -23,13 +21,13 @@ test.skipIf(!available('redis', { own: true }))(
     await using project = await openEmptyProject()
     const { redis, env, rows } = await emptyServers()
     await project.type(project.block('git clone'))
-    readme.saveFiles(project.folder)
-    await expectReadmeOutput((file) => project.start(`node ${file}`, project.folder, env))
+    savePrograms(project.folder)
+    await expectShownOutput((file) => project.start(`node ${file}`, project.folder, env))
     expect(await rows('table invoices')).toEqual([{ order_id: 1, total: 25, paid: true }])
 
     // The test has its own servers in place of Docker's.
     const commands = tutorial.blocks('sh').flatMap((block) => block.match(/^(?:node|npx) .*/gm) ?? [])
-    const outputs = tutorial.blocks('text')
+    const outputs = tutorial.blocks('text').slice(1)
     const { folder } = project
 
     /** Starts the next command of the page, which must contain these words. */

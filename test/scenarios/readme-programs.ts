@@ -8,6 +8,7 @@ import { printedPage } from '../docs/printed-page.ts'
 
 export const root = fileURLToPath(new URL('../../', import.meta.url))
 export const readme = printedPage('README.md')
+export const tutorial = printedPage('docs/manual/1-tutorial.md')
 
 /** A temporary folder from which programs can import the packages of this checkout. */
 export function folderInCheckout(): string {
@@ -17,7 +18,7 @@ export function folderInCheckout(): string {
   return folder
 }
 
-/** An empty database and a Redis, set up as the README asks. */
+/** An empty database and a Redis, set up as the pages ask. */
 export async function emptyServers() {
   const redis = await startRedis({ config: { appendonly: 'yes' } })
   onTestFinished(() => redis.stop())
@@ -27,14 +28,19 @@ export async function emptyServers() {
   return { redis, env, rows: async (sql: string) => (await pool.query<object>(sql)).rows }
 }
 
-/** Runs both programs, and expects exactly the output that the README shows, without any warning. */
-export async function expectReadmeOutput(start: (file: string) => Program): Promise<void> {
+/** Writes the program of the README and those of the tutorial into the folder, and returns their paths. */
+export const savePrograms = (folder: string): string[] => [readme, tutorial].flatMap((page) => page.saveFiles(folder))
+
+/** Runs the program of the README and then those of the tutorial, and expects exactly the output that the pages show, without any warning. */
+export async function expectShownOutput(start: (file: string) => Program): Promise<void> {
+  const stdout = readme.blocks('text')[0]?.replace(/^\$ .* node first\.mjs\n/, '')
+  expect(await start('first.mjs').end).toMatchObject({ how: 0, stdout, stderr: '' })
   const writer = start('write.mjs')
   expect(await writer.end).toMatchObject({ how: 0, stderr: '' })
   const consumer = start('consume.mjs')
   onTestFinished(() => void consumer.process.kill('SIGKILL'))
   const terminal = (): string => `$ node write.mjs\n${writer.printed()}$ node consume.mjs\n${consumer.printed()}`
-  await expect.poll(terminal, { timeout: 90_000 }).toBe(readme.blocks('text')[0])
+  await expect.poll(terminal, { timeout: 90_000 }).toBe(tutorial.blocks('text')[0])
   consumer.process.kill('SIGINT')
   expect(await consumer.end).toMatchObject({ how: 0, stderr: '' })
 }
@@ -44,10 +50,10 @@ export async function expectProgramsToWork(
   start: (file: string, args: readonly string[], env: NodeJS.ProcessEnv) => Program,
 ): Promise<void> {
   const folder = folderInCheckout()
-  readme.saveFiles(folder)
+  savePrograms(folder)
   const { env, rows } = await emptyServers()
   const run = (file: string): Program => start(join(folder, file), [], { ...process.env, ...env })
-  await expectReadmeOutput(run)
+  await expectShownOutput(run)
 
   await rows(`select outbox.enqueue('orders', '7', '{}', 'order.placed')`)
   await rows(`select outbox.enqueue('orders', '7', '{"id":7}', 'order.paid')`)
