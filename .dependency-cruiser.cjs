@@ -68,12 +68,25 @@ module.exports = {
       to: { path: core, pathNot: entryPoints },
     },
     {
-      name: 'the-private-entry-is-for-the-command-line-and-the-dashboard',
-      comment: 'Only these two packages depend on exactly their own version of core. Import a released entry point.',
+      name: 'examples-import-no-private-entry',
+      comment: 'Users copy the examples and the samples, so these may import only public entry points.',
       severity: 'error',
-      // The scenarios follow the commands that these two packages print.
-      from: { pathNot: '^(packages/(cli|dashboard)|test/scenarios)/' },
-      to: { path: `${core}entries/internal\\.ts$` },
+      from: { path: '^(examples|docs)/' },
+      to: { path: `${core}entries/internal[^/]*\\.ts$` },
+    },
+    {
+      name: 'only-the-tools-load-the-private-code-of-operators',
+      comment: 'An adapter must not load the code of operators. Import `@inorder/core/internal/kit`.',
+      severity: 'error',
+      from: { path: '^packages/[^/]+/src/', pathNot: '^packages/(cli|dashboard|telemetry)/' },
+      to: { path: `${core}entries/internal(-tools)?\\.ts$` },
+    },
+    {
+      name: 'the-private-kit-stays-small',
+      comment: 'Every adapter loads this entry point. Export larger code from entries/internal-tools.ts.',
+      severity: 'error',
+      from: { path: `${core}entries/internal-kit\\.ts$` },
+      to: { path: `${core}(relay|operate)/`, reachable: true },
     },
     {
       name: 'adapters-are-islands',

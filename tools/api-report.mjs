@@ -15,7 +15,7 @@ const kept = join(root, 'api')
 /** Writes the report of each entry point of a built package: `core.api.md`, `core-doctor.api.md`. */
 function reportsOf(folder, target) {
   const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
-  const promised = entryPoints(manifest).filter(({ name }) => name !== '@inorder/core/internal')
+  const promised = entryPoints(manifest).filter(({ name }) => !name.startsWith('@inorder/core/internal'))
   return promised.map((entry) => writeReport(folder, entry, target))
 }
 

@@ -13,7 +13,7 @@ const CLIENTS = {
 /** Packages that are programs. They have dependencies, and users do not bundle them. */
 const PROGRAMS = ['@inorder/cli']
 
-/** Packages that import the private entry point of core, and so need exactly their own version of it. */
+/** Packages that read the tables through the private entry points of core, and so need exactly their own version of it. */
 const INSIDERS = ['@inorder/cli', '@inorder/dashboard']
 
 const EXPECTED = /^(README\.md|LICENSE|CHANGELOG\.md|package\.json|(dist|src)\/.+)$/

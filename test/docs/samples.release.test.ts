@@ -1,5 +1,5 @@
 import { createOutbox, fromPg, type OutboxEvent, readJson } from '@inorder/core'
-import { readMigrationStatus } from '@inorder/core/doctor'
+import { readMigrationStatus } from '@inorder/core/internal/tools'
 import { handlerPublisher } from '@inorder/core/handlers'
 import { available, freshDatabase, startProgram, startRedis } from '@inorder/harness'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'

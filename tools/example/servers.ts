@@ -1,4 +1,4 @@
-import { redact } from '@inorder/core/redact'
+import { redact } from '@inorder/core/internal/kit'
 import {
   available,
   createDisposal,

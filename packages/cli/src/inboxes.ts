@@ -9,7 +9,7 @@ interface Looking extends Pick<Connection, 'client' | 'schema'> {
 }
 
 export async function hasInboxName(schema: string): Promise<boolean> {
-  return (await import('@inorder/core/watch')).vocabularyOf({ schema }).isInbox
+  return (await import('@inorder/core/internal/tools')).vocabularyOf({ schema }).isInbox
 }
 
 export function kindOption(): Option {
@@ -35,7 +35,7 @@ export async function kindGiven({ schema, io, config }: Configured, own: object)
 
 /** Asks the database only about a name that an inbox can have, so that commands for an outbox check their settings first. */
 export async function isInbox({ client, schema, reading }: Looking): Promise<boolean> {
-  const { vocabulary } = await import('@inorder/core/watch')
+  const { vocabulary } = await import('@inorder/core/internal/tools')
   return (await hasInboxName(schema)) && (await vocabulary({ client, schema }, reading)).isInbox
 }
 

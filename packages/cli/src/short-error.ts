@@ -5,6 +5,6 @@ export type ShortError = (text: string | null, characters?: number) => string
 
 /** Asynchronous, because help must not load core. */
 export async function loadShortError(): Promise<ShortError> {
-  const { innermostCause } = await import('@inorder/core/adapter')
+  const { innermostCause } = await import('@inorder/core/internal/kit')
   return (text, characters) => short(text === null ? null : innermostCause(text), characters)
 }

@@ -1,5 +1,6 @@
-import { reasonOf, within } from '@inorder/core/adapter'
-import { findUnknownOutboxes, type PlaceReading } from '@inorder/core/watch'
+import { within } from '@inorder/core/adapter'
+import { reasonOf } from '@inorder/core/internal/kit'
+import { findUnknownOutboxes, type PlaceReading } from '@inorder/core/internal/tools'
 import { watchedPathOf } from './place.ts'
 
 /** How long the first page waits for this check, in ms. Its verdict is ready by then, and matters more. */

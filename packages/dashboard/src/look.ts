@@ -1,4 +1,5 @@
-import { history, type Overview, overview, type WatchedOutbox } from '@inorder/core/watch'
+import { type Overview, overview, type WatchedOutbox } from '@inorder/core/watch'
+import { history } from '@inorder/core/internal/tools'
 import { within } from '@inorder/core/adapter'
 import { latestGap, type Reads, type Timeline, timelineOf, withRead } from './timeline.ts'
 

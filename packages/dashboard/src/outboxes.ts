@@ -1,5 +1,6 @@
 import type { SqlConnector } from '@inorder/core'
-import { findSchemas, overview, type Verdict } from '@inorder/core/watch'
+import { overview, type Verdict } from '@inorder/core/watch'
+import { findSchemas } from '@inorder/core/internal/tools'
 import { within } from '@inorder/core/adapter'
 
 /** One of many outboxes, with what was last seen of it. Before its first turn it has neither verdict nor error. */

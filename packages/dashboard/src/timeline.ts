@@ -1,4 +1,4 @@
-import type { History } from '@inorder/core/watch'
+import type { History } from '@inorder/core/internal/tools'
 
 /** The longest period of the charts, in ms. */
 const keptMs = 3_600_000

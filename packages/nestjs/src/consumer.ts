@@ -1,12 +1,12 @@
 import { type EventSchemas, OutboxError } from '@inorder/core'
 import {
-  batchHandlerOf,
   type Consumer,
   type ConsumerHandler,
   type ConsumerOptions,
   createConsumer,
   inBatches,
 } from '@inorder/core/consumer'
+import { batchHandlerOf } from '@inorder/core/internal/kit'
 import type { OpenConsumer, OpenOutbox } from './life-cycle.ts'
 import { withNestLogger } from './logger.ts'
 import type { InorderConsumerOptions } from './options.ts'

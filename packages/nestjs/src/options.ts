@@ -3,13 +3,13 @@ import {
   checkOptions,
   flagOption,
   functionOption,
-  longestTimerMs,
   numberOption,
   objectOption,
   type OptionTable,
   required,
   textOption,
 } from '@inorder/core/adapter'
+import { longestTimerMs } from '@inorder/core/internal/kit'
 import type { Abstract } from '@nestjs/common'
 
 /** The outbox of any database library. `Db` is what begins its transactions. */

@@ -1,5 +1,5 @@
 import { exampleEvent as event } from '@inorder/conformance'
-import { retrySchedule } from '@inorder/core'
+import { retrySchedule } from '@inorder/core/internal/tools'
 import { describe, expect, it } from 'vitest'
 import { type HttpEndpoint, httpPublisher, type HttpPublisherOptions } from '../src/index.ts'
 

@@ -2,7 +2,8 @@
 import type { LookupFunction } from 'node:net'
 import { type ConnectionOptions, createSecureContext } from 'node:tls'
 import type { Problem } from '@inorder/core'
-import { credentialsError, notify, sortClientOptions, syncResult, withFallback } from '@inorder/core/adapter'
+import { notify, syncResult } from '@inorder/core/adapter'
+import { credentialsError, sortClientOptions, withFallback } from '@inorder/core/internal/kit'
 import { functionFailed, isAboutCertificate } from './failure.ts'
 
 type Values = Readonly<Record<string, unknown>>

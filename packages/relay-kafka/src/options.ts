@@ -1,11 +1,9 @@
-import type { OutboxEvent, Problem } from '@inorder/core'
+import type { CloudEventsOptions, OutboxEvent, Problem } from '@inorder/core'
 import {
   choiceOption,
-  type ClientOptionRule,
   fillDefaults,
   type Filled,
   flagOption,
-  longestTimerMs,
   nameOption,
   numberOption,
   objectOption,
@@ -14,9 +12,15 @@ import {
   required,
   routing,
   syncFunctionOption,
-  type TableOf,
 } from '@inorder/core/adapter'
-import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
+import {
+  type ClientOptionRule,
+  cloudEventsOption,
+  type Envelope,
+  envelopeFor,
+  longestTimerMs,
+  type TableOf,
+} from '@inorder/core/internal/kit'
 
 const compressions = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const
 

@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module'
-import { errorText } from '@inorder/core/adapter'
+import { errorText } from '@inorder/core/internal/kit'
 import { describe, expect, it } from 'vitest'
 import { answers, type Verdict } from '../src/answers.ts'
 import { topicFailure, verdictOf, verdictOfTries } from '../src/failure.ts'

@@ -1,4 +1,5 @@
-import { longestTimerMs, numberOption, type OptionRule, syncFunctionOption, textOption } from '@inorder/core/adapter'
+import { numberOption, type OptionRule, syncFunctionOption, textOption } from '@inorder/core/adapter'
+import { longestTimerMs } from '@inorder/core/internal/kit'
 
 const matchNames: ReadonlySet<string> = new Set(['key', 'topic', 'eventId'])
 

@@ -1,5 +1,6 @@
 import type { Finding } from '@inorder/core'
-import { orAbort, reasonOf } from '@inorder/core/adapter'
+import { orAbort } from '@inorder/core/adapter'
+import { reasonOf } from '@inorder/core/internal/kit'
 import { heartbeatOf } from './client-options.ts'
 import { addressOf } from './connection.ts'
 import type { Settings } from './options.ts'

@@ -1,4 +1,4 @@
-import { wireNames } from '@inorder/core'
+import { wireNames } from '@inorder/core/internal/kit'
 import { keepTraces } from '@inorder/core/adapter'
 import type { ChannelModel, Message, Options } from 'amqplib'
 

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as delay } from 'node:timers/promises'
-import { noop, orAbort } from '@inorder/core/adapter'
+import { orAbort } from '@inorder/core/adapter'
+import { noop } from '@inorder/core/internal/kit'
 import type { ChannelModel } from 'amqplib'
 import { heartbeatOf } from './client-options.ts'
 import { type ConnectionSettings } from './connection.ts'

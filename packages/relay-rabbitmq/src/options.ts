@@ -1,10 +1,9 @@
-import type { OutboxEvent, Problem } from '@inorder/core'
+import type { CloudEventsOptions, OutboxEvent, Problem } from '@inorder/core'
 import {
   choiceOption,
   fillDefaults,
   flagOption,
   listOption,
-  longestTimerMs,
   nameOption,
   numberOption,
   objectOption,
@@ -14,12 +13,17 @@ import {
   required,
   routing,
   syncFunctionOption,
-  type TableOf,
   textOption,
+} from '@inorder/core/adapter'
+import {
+  cloudEventsOption,
+  type Envelope,
+  envelopeFor,
+  longestTimerMs,
+  type TableOf,
   warnOfIgnored,
   withoutPromise,
-} from '@inorder/core/adapter'
-import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
+} from '@inorder/core/internal/kit'
 import type { Options } from 'amqplib'
 import { ignoredOf } from './client-options.ts'
 import type { ConnectionSettings } from './connection.ts'

@@ -8,10 +8,9 @@ import {
   optionProblems,
   refuseProblems,
   required,
-  type TableOf,
   textOption,
-  warnOfIgnored,
 } from '@inorder/core/adapter'
+import { type TableOf, warnOfIgnored } from '@inorder/core/internal/kit'
 import { heartbeatOf, ignoredOf } from './client-options.ts'
 import type { ConnectionSettings } from './connection.ts'
 import {

@@ -1,4 +1,4 @@
-import { errorText } from '@inorder/core/adapter'
+import { errorText } from '@inorder/core/internal/kit'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { inspect } from '../src/check.ts'
 import { addressNow } from '../src/client-options.ts'

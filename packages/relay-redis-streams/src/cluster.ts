@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events'
-import { firstAbort, noop, reconnectPauseMs, sleep } from '@inorder/core/adapter'
+import { sleep } from '@inorder/core/adapter'
+import { firstAbort, noop, reconnectPauseMs } from '@inorder/core/internal/kit'
 import { type Address, nameOf, reachable } from './connection.ts'
 import { createNode, type Node } from './node.ts'
 import type { Settings } from './options.ts'

@@ -1,4 +1,5 @@
-import { longestTimerMs, orAbort, reasonOf } from '@inorder/core/adapter'
+import { orAbort } from '@inorder/core/adapter'
+import { longestTimerMs, reasonOf } from '@inorder/core/internal/kit'
 import { ReplyError } from 'ioredis'
 import { findSlots, redirectOf } from './cluster.ts'
 import { type Address, describe } from './connection.ts'

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { keepConnected, noop } from '@inorder/core/adapter'
+import { keepConnected } from '@inorder/core/adapter'
+import { noop } from '@inorder/core/internal/kit'
 import type { Address } from './connection.ts'
 import type { Settings } from './options.ts'
 import { canSend, destroy, openSession, type Session } from './session.ts'

@@ -8,10 +8,9 @@ import {
   refuseProblems,
   required,
   type Risks,
-  type TableOf,
   textOption,
-  warnOfIgnored,
 } from '@inorder/core/adapter'
+import { type TableOf, warnOfIgnored } from '@inorder/core/internal/kit'
 import { addressTable, whereOf } from './address.ts'
 import type { Connection, Where } from './connection.ts'
 import { duration, shardCount } from './options.ts'

@@ -1,4 +1,4 @@
-import { credentialsError, sortClientOptions } from '@inorder/core/adapter'
+import { credentialsError, sortClientOptions } from '@inorder/core/internal/kit'
 import type { SQSClientConfig } from '@aws-sdk/client-sqs'
 
 /**

@@ -1,4 +1,4 @@
-import { wireNames } from '@inorder/core'
+import { wireNames } from '@inorder/core/internal/kit'
 
 export interface Content {
   readonly body: string

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
-import { type OutboxEvent, readWireHeaders, type Rejection, type WireEvent, wireNames } from '@inorder/core'
+import { type OutboxEvent, readWireHeaders, type Rejection, type WireEvent } from '@inorder/core'
+import { type Envelope, wireNames } from '@inorder/core/internal/kit'
 import { wireHeaders } from '@inorder/core/adapter'
-import type { Envelope } from '@inorder/core/cloudevents'
 import { cloudEventBody, parsed, payloadOfCloudEvent } from './cloud-event.ts'
 import { type Content, unwrapped } from './notification.ts'
 

@@ -9,10 +9,9 @@ import {
   type OptionTable,
   syncFunctionOption,
   syncResult,
-  type TableOf,
   textOption,
-  withFallback,
 } from '@inorder/core/adapter'
+import { type TableOf, withFallback } from '@inorder/core/internal/kit'
 import type { ListedOutbox } from '@inorder/core/many'
 import { diag, metrics, type MeterProvider, trace, type TracerProvider } from '@opentelemetry/api'
 

@@ -1,4 +1,4 @@
-import type { RelayMessage } from '@inorder/core'
+import type { RelayMessage } from '@inorder/core/internal/tools'
 import type { Attributes } from '@opentelemetry/api'
 
 /** A relay of this process, as its signals describe it. */

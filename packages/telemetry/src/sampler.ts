@@ -1,5 +1,6 @@
 import type { SqlConnector } from '@inorder/core'
-import { notify, warnOnce } from '@inorder/core/adapter'
+import { notify } from '@inorder/core/adapter'
+import { warnOnce } from '@inorder/core/internal/kit'
 import { type Backlog, readBacklog } from '@inorder/core/watch'
 
 /** An outbox whose backlog is to be read. */

@@ -1,5 +1,5 @@
 import { hasSubscribers, subscribe, unsubscribe } from 'node:diagnostics_channel'
-import type { RelayMessage } from '@inorder/core'
+import type { RelayMessage } from '@inorder/core/internal/tools'
 import type { Meter } from '@opentelemetry/api'
 import { gaugeOf, observed } from './instruments.ts'
 import { metricNames } from './metric-names.ts'

@@ -1,4 +1,5 @@
-import type { RelayMessage, RelaySignal } from '@inorder/core'
+import type { RelaySignal } from '@inorder/core'
+import type { RelayMessage } from '@inorder/core/internal/tools'
 import { describe, expect, it } from 'vitest'
 import { createRelays } from '../src/relays.ts'
 import { attemptedOf } from '../src/signal-metrics.ts'

@@ -1,4 +1,4 @@
-import { unreadableTopic } from '@inorder/core/consumer'
+import { unreadableTopic } from '@inorder/core/internal'
 import type pg from 'pg'
 
 // The consumer's database. Its table of effects has no unique constraint, so nothing hides a doubled effect.

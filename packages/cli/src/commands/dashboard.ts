@@ -89,7 +89,7 @@ async function shownOf(
   schemas: ServedDashboard['schemas'],
 ): Promise<Pick<Context, 'schema'> & Pick<ServedDashboard, 'schemas'>> {
   if (schemas !== undefined || isSchemaNamed) return { schema, schemas }
-  const { findSchemas } = await import('@inorder/core/watch')
+  const { findSchemas } = await import('@inorder/core/internal/tools')
   const all = await findSchemas({ client, schemas: [schema, 'inbox_*'], statementTimeoutMs: findMs }).catch(() => [])
   const found = all.flatMap((each) => (each.isInbox || each.schema === schema ? each.schema : []))
   return found.length > 1 ? { schema, schemas: found } : { schema: found[0] ?? schema }

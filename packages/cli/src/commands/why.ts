@@ -118,7 +118,7 @@ async function explainedWithoutSearch(
   const { client, schema, operator, reading, output, places, command } = context
   const isNumber = /^\d+$/.test(key)
   if (output.json || places.inboxes.length > 0 || (reference !== undefined && !isNumber)) return false
-  const { isKeySearchQuick } = await import('@inorder/core/watch')
+  const { isKeySearchQuick } = await import('@inorder/core/internal/tools')
   if (await isKeySearchQuick({ client, schema }, reading)) return false
   const found = topic === undefined ? await operator.find(key, reading) : [{ key, topic }]
   const topics = new Set(found.filter((event) => event.key === key).map((event) => event.topic))

@@ -1,6 +1,6 @@
 // This file asks several places about one event id or row id.
 import type { Why } from '@inorder/core'
-import type { PlaceReading } from '@inorder/core/watch'
+import type { PlaceReading } from '@inorder/core/internal/tools'
 import type { Context } from '../command.ts'
 import { explainEvent, explainSighting } from '../event-lines.ts'
 import type { Reference } from '../ids.ts'

@@ -1,7 +1,6 @@
 // The entry point `@inorder/core/adapter`: what every adapter would otherwise write itself.
 
 export { coalesce, type CoalesceOptions, type Submit } from '../kit/coalesce.ts'
-export { errorText } from '../kit/error-text.ts'
 export { keepTraces } from '../kit/adapter/keep-traces.ts'
 export {
   checkOptions,
@@ -20,47 +19,15 @@ export {
   type OptionTable,
   refuseProblems,
   required,
-  type TableOf,
   textOption,
 } from '../kit/option-table.ts'
 export { lossAdvice } from '../kit/adapter/loss-advice.ts'
 export { publishInOrder } from '../kit/adapter/publish-in-order.ts'
 export { publishMany } from '../kit/adapter/publish-many.ts'
-export { keepConnected, type KeepConnectedOptions, type KeptConnection, reconnectPauseMs } from '../kit/reconnect.ts'
+export { keepConnected, type KeepConnectedOptions, type KeptConnection } from '../kit/reconnect.ts'
 export { rawBytes, rawHeaders, rawText } from '../kit/adapter/raw-message.ts'
-export { reasonOf } from '../kit/reason-of.ts'
 export { acceptAdvice, acceptOption, type Risks } from '../kit/adapter/risks.ts'
-export {
-  backoff,
-  type Deadline,
-  type FirstAbort,
-  firstAbort,
-  longestTimerMs,
-  noop,
-  orAbort,
-  sleep,
-  withDeadline,
-  within,
-} from '../kit/waits.ts'
-export { innermostCause } from '../kit/innermost-cause.ts'
-export {
-  type ClientOptionRule,
-  type ClientOptionTable,
-  credentialsError,
-  sortClientOptions,
-  type SortedClientOptions,
-  warnOfIgnored,
-} from '../kit/adapter/client-options.ts'
-export { urlProblem } from '../kit/url-problem.ts'
-export {
-  awaited,
-  notify,
-  routing,
-  syncFunctionOption,
-  syncResult,
-  warnOnce,
-  withFallback,
-  withoutPromise,
-} from '../kit/user-functions.ts'
+export { backoff, type Deadline, orAbort, sleep, withDeadline, within } from '../kit/waits.ts'
+export { awaited, notify, routing, syncFunctionOption, syncResult } from '../kit/user-functions.ts'
 export { wireHeaders } from '../contract/wire.ts'
 export { type PublisherWrapper, wrapPublisher } from '../kit/adapter/wrap-publisher.ts'

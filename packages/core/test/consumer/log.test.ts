@@ -2,7 +2,8 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { startProxy } from '@inorder/harness'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { permanent, transient } from '../../src/entries/consumer.ts'
-import type { Logger, RelayMessage } from '../../src/index.ts'
+import type { Logger } from '../../src/index.ts'
+import type { RelayMessage } from '../../src/relay/index.ts'
 import { consumerFixture, effect, handReceiver, labelOf, message, type Options } from '../support/consumer-fixture.ts'
 
 /** `customer` is not a property of an event. */

@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { expect, it } from 'vitest'
-import { relayChannel, type RelayMessage } from '../../src/index.ts'
+import { relayChannel, type RelayMessage } from '../../src/relay/index.ts'
 import { outboxFixture } from '../support/outbox-fixture.ts'
 
 it('every signal of a relay is published on the channel inorder:relay, with its name and schema', async () => {

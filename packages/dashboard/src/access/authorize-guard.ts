@@ -1,6 +1,6 @@
 import { inspect } from 'node:util'
 import { textOption, within } from '@inorder/core/adapter'
-import { redactForeign } from '@inorder/core/redact'
+import { redactForeign } from '@inorder/core/internal'
 import type { Guard } from './access.ts'
 import type { DashboardOptions } from '../options.ts'
 import { refusalPage } from './refusal-page.ts'

@@ -1,5 +1,6 @@
-import { type Verdict, vocabularyOf } from '@inorder/core/watch'
-import { reasonOf } from '@inorder/core/adapter'
+import type { Verdict } from '@inorder/core/watch'
+import { vocabularyOf } from '@inorder/core/internal/tools'
+import { reasonOf } from '@inorder/core/internal/kit'
 import { folderOf } from '../folders.ts'
 import { given, type Html, html } from '../html.ts'
 import type { PageParts } from '../layout.ts'

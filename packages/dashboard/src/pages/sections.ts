@@ -1,6 +1,7 @@
 import { OutboxError } from '@inorder/core'
 import { within } from '@inorder/core/adapter'
-import { notReadProblem, type PlaceReading, readPlaces, type Verdict, type Vocabulary } from '@inorder/core/watch'
+import type { Verdict, Vocabulary } from '@inorder/core/watch'
+import { notReadProblem, type PlaceReading, readPlaces } from '@inorder/core/internal/tools'
 import { given, type Html, html } from '../html.ts'
 import { type Place, placeInWords } from '../place.ts'
 import { levelBadge, problemPart } from './verdict.ts'

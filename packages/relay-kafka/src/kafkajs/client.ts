@@ -1,6 +1,7 @@
 import { connect as connectPlain, isIP, Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
-import { noop, syncResult } from '@inorder/core/adapter'
+import { syncResult } from '@inorder/core/adapter'
+import { noop } from '@inorder/core/internal/kit'
 import kafkajs, { type ISocketFactory, type ISocketFactoryArgs, type Kafka, type KafkaConfig } from 'kafkajs'
 import { shuffled } from '../session.ts'
 import { inTime, saslOf, sortedConfig } from './config.ts'

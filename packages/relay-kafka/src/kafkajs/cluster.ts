@@ -1,5 +1,5 @@
 import type { Cluster, KafkaConfig } from 'kafkajs'
-import { noop } from '@inorder/core/adapter'
+import { noop } from '@inorder/core/internal/kit'
 import type { Range } from '../reader.ts'
 import { type Client, createClient } from './client.ts'
 

@@ -1,17 +1,14 @@
 import type { Problem } from '@inorder/core'
+import { notify, syncFunctionOption, syncResult, withDeadline } from '@inorder/core/adapter'
 import {
   type ClientOptionTable,
   credentialsError,
   noop,
-  notify,
   sortClientOptions,
   type SortedClientOptions,
-  syncFunctionOption,
-  syncResult,
   warnOnce,
-  withDeadline,
   withFallback,
-} from '@inorder/core/adapter'
+} from '@inorder/core/internal/kit'
 import type { KafkaConfig, logCreator, Mechanism, OauthbearerProviderResponse } from 'kafkajs'
 import type { Access } from '../failure.ts'
 import {

@@ -1,5 +1,5 @@
 import type { Problem, Publisher } from '@inorder/core'
-import { warnOfIgnored } from '@inorder/core/adapter'
+import { warnOfIgnored } from '@inorder/core/internal/kit'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
 import { type Compression, type PublisherOptions, settingsOf } from '../options.ts'
 import { createPublisher } from '../publisher.ts'

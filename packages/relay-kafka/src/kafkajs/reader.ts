@@ -1,5 +1,5 @@
 import type { DestinationReader } from '@inorder/core'
-import { warnOfIgnored } from '@inorder/core/adapter'
+import { warnOfIgnored } from '@inorder/core/internal/kit'
 import type { KafkaConfig } from 'kafkajs'
 import { checkReaderOptions, createReader, type ReaderClient, type ReaderOptions } from '../reader.ts'
 import { openCluster } from './cluster.ts'

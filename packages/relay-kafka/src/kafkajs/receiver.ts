@@ -1,5 +1,5 @@
 import type { Receiver } from '@inorder/core'
-import { warnOfIgnored } from '@inorder/core/adapter'
+import { warnOfIgnored } from '@inorder/core/internal/kit'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
 import { checkReceiverOptions, createReceiver, type ReceiverOptions } from '../receiver.ts'
 import { accessOf, configProblems, sortedConfig } from './config.ts'

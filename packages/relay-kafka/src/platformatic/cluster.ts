@@ -1,5 +1,5 @@
 import { Admin, type Broker, type Callback, type Connection } from '@platformatic/kafka'
-import { noop } from '@inorder/core/adapter'
+import { noop } from '@inorder/core/internal/kit'
 import type { Range } from '../reader.ts'
 import { addressesOf, clientOptions, type KafkaConfig } from './config.ts'
 import { guardConnections } from './connections.ts'

@@ -7,7 +7,7 @@ import {
   ProtocolError,
   TimeoutError,
 } from '@platformatic/kafka'
-import { noop } from '@inorder/core/adapter'
+import { noop } from '@inorder/core/internal/kit'
 
 /** The connections of some clients. */
 export interface Connections {

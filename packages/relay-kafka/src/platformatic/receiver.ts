@@ -1,5 +1,5 @@
 import type { Receiver } from '@inorder/core'
-import { warnOfIgnored } from '@inorder/core/adapter'
+import { warnOfIgnored } from '@inorder/core/internal/kit'
 import { checkReceiverOptions, createReceiver, type ReceiverOptions } from '../receiver.ts'
 import { accessOf, configProblems, type KafkaConfig, sortedConfig } from './config.ts'
 import { createGroupClient } from './group-client.ts'

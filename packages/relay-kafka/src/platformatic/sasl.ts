@@ -1,4 +1,5 @@
-import { credentialsError, notify, warnOnce } from '@inorder/core/adapter'
+import { notify } from '@inorder/core/adapter'
+import { credentialsError, warnOnce } from '@inorder/core/internal/kit'
 // Our declarations are CommonJS, the client is an ES module.
 import type { SASLOptions } from '@platformatic/kafka' with { 'resolution-mode': 'import' }
 import { copyOf } from '../login.ts'

@@ -7,14 +7,8 @@ import {
   type SNSClientConfig,
 } from '@aws-sdk/client-sns'
 import type { OutboxEvent, Publisher } from '@inorder/core'
-import {
-  listOption,
-  nameOption,
-  type OptionRule,
-  required,
-  syncFunctionOption,
-  type TableOf,
-} from '@inorder/core/adapter'
+import { listOption, nameOption, type OptionRule, required, syncFunctionOption } from '@inorder/core/adapter'
+import type { TableOf } from '@inorder/core/internal/kit'
 import { eachAttempt, noteAttempt } from '../batch.ts'
 import { clientConfig } from '../client-options.ts'
 import { isDenied } from '../failure.ts'

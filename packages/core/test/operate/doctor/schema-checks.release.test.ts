@@ -1,6 +1,7 @@
 import { type PostgresServer, startPostgres, until } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type CheckFinding, type CheckId, diagnose, readMigrationStatus } from '../../../src/entries/doctor.ts'
+import { type CheckFinding, type CheckId, diagnose } from '../../../src/entries/doctor.ts'
+import { readMigrationStatus } from '../../../src/operate/doctor/diagnose.ts'
 import { fromPg } from '../../../src/index.ts'
 import { doctorFixture } from '../../support/doctor-fixture.ts'
 

@@ -1,6 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { readBacklog } from '../../../src/entries/watch.ts'
-import { fromPg, samplerChannel, type SqlConnector } from '../../../src/index.ts'
+import { fromPg, type SqlConnector } from '../../../src/index.ts'
+import { samplerChannel } from '../../../src/relay/index.ts'
 import { describe, expect, it } from 'vitest'
 import { failed, insertEvents, outboxFixture, published } from '../../support/outbox-fixture.ts'
 
