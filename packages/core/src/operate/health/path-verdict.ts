@@ -1,9 +1,9 @@
 import { inlineCommand, mapCommands, withLabel } from '../../kit/printed-command.ts'
-import { keepsNothing, withoutVerify } from '../../postgres/schema/vocabulary.ts'
+import { compareTables, keepsNothing } from '../../postgres/schema/vocabulary.ts'
 import type { PlaceError, PlaceReading, WatchedPlace } from '../path-places.ts'
 import type { Overview } from './overview.ts'
 import { toCheckConsumers, toFindMissing } from './phrases.ts'
-import type { VerdictCause, VerdictProblem } from './problem.ts'
+import type { SecondAdvice, VerdictCause, VerdictProblem } from './problem.ts'
 import type { Verdict } from './verdict.ts'
 
 /** One reason why a path is not known to be healthy. Its sentence begins with the name of its place. */
@@ -35,15 +35,16 @@ type JudgedPlace = PlaceReading<
   Pick<Overview, 'verdict' | 'atMs'> & { readonly counts?: Pick<Overview['counts'], 'shortRetention'> }
 >
 
+type ActionOf = (problem: Pick<VerdictProblem, 'action'> & SecondAdvice) => string
+
 /** Joins the overviews that `readPlaces` has read into one verdict. Pure. */
 export function pathVerdict(readings: readonly JudgedPlace[]): PathVerdict {
   const outboxes = readings.filter(({ place }) => place.consumer === null)
-  // An inbox gives its advice without knowing what the outbox keeps. The end of a pause needs no published events.
-  const canVerify = outboxes.length === 0 || !outboxes.every(({ value }) => keepsNothing(value?.counts?.shortRetention))
-  const usable = (advice: string): string => (canVerify ? advice : withoutVerify(advice))
-  const found = readings
-    .flatMap(problemsAt)
-    .map((problem) => (problem.cause === 'paused' ? problem : { ...problem, action: usable(problem.action) }))
+  const isNothingKept =
+    outboxes.length > 0 && outboxes.every(({ value }) => keepsNothing(value?.counts?.shortRetention))
+  const actionOf: ActionOf = ({ action, actionIfNothingIsKept = action }) =>
+    isNothingKept ? actionIfNothingIsKept : action
+  const found = readings.flatMap((reading) => problemsAt(reading, actionOf))
   const problems = (['critical', 'warning', 'unknown'] as const).flatMap((level) =>
     found.filter(({ severity }) => severity === level),
   )
@@ -55,23 +56,23 @@ export function pathVerdict(readings: readonly JudgedPlace[]): PathVerdict {
     level: 'well',
     headline:
       outboxes.length === 1 ? 'Nothing is stuck in the outbox or in a consumer.' : `Nothing is stuck in: ${names}.`,
-    action: usable(proofAdvice(places)),
+    action: proofAdvice(places, isNothingKept ? compareTables : undefined),
     problems,
   }
 }
 
 /** The command names all shards, so that a shell which lacks one of them refuses it. */
-function proofAdvice(places: readonly WatchedPlace[]): string {
+function proofAdvice(places: readonly WatchedPlace[], otherStep: string | undefined): string {
   const outboxes = places.filter(({ consumer }) => consumer === null)
   const consumer = places.filter((place) => place.consumer !== null).map(({ name }) => name)
-  if (consumer.length === 0) return toCheckConsumers
+  if (consumer.length === 0) return toCheckConsumers(otherStep)
   const [first] = outboxes
   const target = first !== undefined && first.label === undefined ? { ...first.source, isInbox: false } : undefined
   const outbox = outboxes.flatMap(({ label }) => label ?? [])
-  return toFindMissing(inlineCommand(target, 'verify', { outbox, consumer }))
+  return toFindMissing(otherStep ?? `run ${inlineCommand(target, 'verify', { outbox, consumer })}`)
 }
 
-function problemsAt(reading: JudgedPlace): PathProblem[] {
+function problemsAt(reading: JudgedPlace, actionOf: ActionOf): PathProblem[] {
   if (reading.error !== undefined) return [notReadProblem(reading.place, reading.error)]
   const { place, value } = reading
   const { level, headline, problems } = value.verdict
@@ -83,7 +84,7 @@ function problemsAt(reading: JudgedPlace): PathProblem[] {
     ...withoutDetails(place),
     ...problem,
     sentence: `${place.name}: ${problem.sentence}`,
-    action: labelled(problem.action, place),
+    action: labelled(actionOf(problem), place),
     atMs: value.atMs,
   }))
 }

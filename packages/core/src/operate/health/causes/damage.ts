@@ -1,5 +1,5 @@
 import { commandFor, inlineCommand } from '../../../kit/printed-command.ts'
-import type { Vocabulary } from '../../../postgres/schema/vocabulary.ts'
+import { compareTables, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { keptRows, total, type VerdictFacts } from '../facts.ts'
 import { lastError } from '../phrases.ts'
@@ -16,6 +16,7 @@ export function damaged({ counted, damage: latest, terms }: VerdictFacts): Judge
     sinceMs: latest.createdAtMs,
     error: latest.lastError,
     action: afterDamage(terms),
+    actionIfNothingIsKept: afterDamage(terms, compareTables),
     event: latest.id,
     check: 'failed-events',
     entries: [
@@ -35,6 +36,6 @@ export function whyDamage(report: EventFacts, terms: Vocabulary): Omit<WhyAnswer
 }
 
 /** `verify` gives the later steps, because they depend on what it finds. */
-function afterDamage(terms: Vocabulary): string {
-  return `To find out which events are missing, run ${inlineCommand(terms, 'verify')}.`
+function afterDamage(terms: Vocabulary, step = `run ${inlineCommand(terms, 'verify')}`): string {
+  return `To find out which events are missing, ${step}.`
 }

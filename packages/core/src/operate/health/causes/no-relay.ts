@@ -1,4 +1,4 @@
-import type { Vocabulary } from '../../../postgres/schema/vocabulary.ts'
+import { compareTables, startConsumerAfter, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { named, plural, span } from '../../../kit/wording.ts'
 import type { CountedRow } from '../../inspect/count-events.sql.ts'
 import type { EventFacts, LineFacts } from '../../inspect/event-facts.sql.ts'
@@ -59,12 +59,14 @@ export function noRelay(facts: VerdictFacts): Judged | undefined {
     lastLeaseMs === undefined
       ? ''
       : ` If a ${terms.relay} is running, its log says why it has no lease, for example because the database is slow or does not answer it.`
+  const hints = `${terms.isInbox && judged.sinceMs === null ? last : ''}${ifRunning}`
   return {
     ...judged,
     sentence: terms.isInbox
       ? 'No replica of the consumer is running, so no event is received or handled.'
       : `No relay is running${effect}.`,
-    action: `${terms.startRelay}${terms.isInbox && judged.sinceMs === null ? last : ''}${ifRunning}`,
+    action: `${terms.startRelay}${hints}`,
+    ...(terms.isInbox && { actionIfNothingIsKept: `${startConsumerAfter(compareTables)}${hints}` }),
     check: 'relays',
     entries: [
       { ...noneAlive(facts), advice: `${isIdle ? adviceWhenIdle(terms) : terms.startRelayCommand}${ifRunning}` },
