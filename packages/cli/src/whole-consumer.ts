@@ -1,8 +1,8 @@
 // `verify` and `repair` need all inboxes of a consumer, because the events of an inbox that is left out would look lost.
+import type { ShardError } from '@inorder/core/internal/tools'
 import { withoutPassword } from './command-line.ts'
 import { inboxName, type NamedConsumer, noSuchInbox } from './consumers.ts'
 import { CliError, exitCodes } from './io.ts'
-import { messageOf } from './message-of.ts'
 import type { NamedOutbox } from './outboxes.ts'
 import type { Inbox, Place, Places } from './places.ts'
 
@@ -48,11 +48,12 @@ export function outboxesLeftOut({ outboxes, configuredOutboxes }: Places): Named
 
 /** Explains the error SCHEMA_MISSING without its advice to migrate, which would create an empty schema at a mistyped address. */
 export function absentSchema(outbox: Place, inbox: Inbox, error: unknown): string {
-  const message = messageOf(error)
-  const [shard] = /^The (?:outbox|inbox) ".*?"(?= cannot be used)/.exec(message) ?? []
-  if (shard !== undefined && (outbox.label ?? inbox.label) !== undefined)
-    return `${shard} does not exist in its database. Check its address and its name.`
-  return message.includes(`"${inbox.schema}"`)
+  const { shard } = error as Partial<ShardError>
+  // Core checks every place before it begins, so only a schema that was dropped after that check has no name here.
+  if (shard === undefined) return 'the outbox or the inbox no longer exists. Run the command again to see which.'
+  if ((outbox.label ?? inbox.label) !== undefined)
+    return `The ${shard.side} "${shard.label}" does not exist in its database. Check its address and its name.`
+  return shard.schema === inbox.schema
     ? noSuchInbox(inbox.schema)
     : `the database of the producer has no outbox "${outbox.schema}". Check its address, and --schema.`
 }

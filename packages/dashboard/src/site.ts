@@ -1,8 +1,7 @@
-import type { SqlConnector } from '@inorder/core'
+import type { OutboxError, SqlConnector } from '@inorder/core'
 import type { WatchedPlace } from '@inorder/core/watch'
 import { databaseName, placesOf, vocabularyOf } from '@inorder/core/internal/tools'
 import { within } from '@inorder/core/adapter'
-import { reasonOf } from '@inorder/core/internal/kit'
 import { folderNameIn, folderNameOf, folderOf, isOfUnknownPlace, placeAtTop } from './folders.ts'
 import { html } from './html.ts'
 import { keepConnection } from './kept-connection.ts'
@@ -157,15 +156,18 @@ const unknownPlace: Answer = {
   ),
 }
 
-/** Matches the function and the argument in a refusal such as `why: event.id must be …`, which the page's fields do not have. */
-const inTheApi = /^\w+: |(?<=: |; )(?:event|filter|target)\./g
+/** A refusal such as `why: event.id must be …` names a function and its argument, which the fields of the page do not have. */
+function mistakeText({ message, problems }: OutboxError): string {
+  if (problems.length === 0) return message
+  return problems.map((each) => `${each.path.replace(/^(event|filter|target)\./, '')} ${each.message}`).join('; ')
+}
 
 function errorPage(error: unknown, schema = 'outbox', place?: WatchedPlace): Answer {
   return isMistake(error)
     ? {
         status: 400,
         title: 'Not understood',
-        body: html`${heading('This request has a mistake.', reasonOf(error).replace(inTheApi, ''))}`,
+        body: html`${heading('This request has a mistake.', mistakeText(error))}`,
       }
     : {
         status: 503,

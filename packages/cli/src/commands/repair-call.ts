@@ -1,4 +1,5 @@
 import type { RepairReport, RepairShardsOptions } from '@inorder/core/consumer'
+import type { ShardError } from '@inorder/core/internal/tools'
 import type { Context } from '../command.ts'
 import { connect, type Connection } from '../connection.ts'
 import { explainError, saysSchemaMissing } from '../explain-error.ts'
@@ -29,9 +30,10 @@ export async function callRepair(
     const what = saysSchemaMissing(error) ? absentSchema(context, inboxes[0], error) : messageOf(error)
     const state = options.dryRun === true ? `${name} was not repaired` : `The repair of ${name} did not finish`
     const { exitCode } = explainError(error)
+    const { shard } = error as Partial<ShardError>
     // With one outbox and one inbox, a schema that is no inbox has always been a finding, and not a wrong use.
     const isPair = outboxes.length + others.length + inboxes.length === 2 && options.route === undefined
-    const isFinding = isPair && exitCode === exitCodes.usage && what.includes(`"${inboxes[0].schema}"`)
+    const isFinding = isPair && exitCode === exitCodes.usage && shard?.schema === inboxes[0].schema
     throw new CliError(`${state}: ${context.shell.advice(what)}`, isFinding ? exitCodes.finding : exitCode)
   } finally {
     await Promise.all(opened.map((each) => each[Symbol.asyncDispose]()))

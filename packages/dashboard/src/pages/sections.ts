@@ -18,7 +18,7 @@ const verdictMs = 6000
 export const pageSizeOf = (places: readonly Place[]): number => (places.length === 1 ? 50 : 10)
 
 /** Whether the request is wrong. If such an error has a cause, the connection is wrong instead. */
-export const isMistake = (error: unknown): boolean =>
+export const isMistake = (error: unknown): error is OutboxError =>
   error instanceof OutboxError && error.code === 'OPTIONS_INVALID' && !('cause' in error)
 
 export type Section<T> = PlaceReading<{ found: T; terms: Vocabulary; verdict?: Verdict | undefined }, Place>

@@ -17,6 +17,11 @@ export interface ShardEnds {
   readonly inboxes: readonly ShardEnd[]
 }
 
+/** An error that says which outbox or inbox cannot be used, so that the command line need not read that out of the message. */
+export interface ShardError extends Error {
+  readonly shard: { readonly side: 'outbox' | 'inbox'; readonly label: string; readonly schema: string }
+}
+
 const pathTable = {
   outboxes: required(listOption(objectOption('client'))),
   inboxes: required(listOption(objectOption('client', 'consumer'))),
@@ -88,9 +93,11 @@ export async function askEach<T>(
     } catch (cause) {
       if (end.label === undefined || end.signal?.aborted === true) throw cause
       const where = `The ${side} "${end.label}" cannot be used.`
-      throw cause instanceof OutboxError
-        ? new OutboxError(cause.code, `${where} ${cause.message}`, { cause })
-        : new Error(`${where} ${reasonOf(cause)}`, { cause })
+      const error =
+        cause instanceof OutboxError
+          ? new OutboxError(cause.code, `${where} ${cause.message}`, { cause })
+          : new Error(`${where} ${reasonOf(cause)}`, { cause })
+      throw Object.assign(error, { shard: { side, label: end.label, schema: end.names.schema } }) satisfies ShardError
     }
   return answers
 }
