@@ -7,7 +7,7 @@ import { expect, onTestFinished } from 'vitest'
 import { printedPage } from '../docs/printed-page.ts'
 
 export const root = fileURLToPath(new URL('../../', import.meta.url))
-export const readme = printedPage('README.md')
+const readme = printedPage('README.md')
 export const tutorial = printedPage('docs/manual/1-tutorial.md')
 
 /** A temporary folder from which programs can import the packages of this checkout. */
