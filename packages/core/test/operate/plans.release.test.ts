@@ -144,7 +144,7 @@ const cases: Readonly<Record<string, Case>> = {
   },
   'find overtaken lanes': {
     statement: ({ first, failed, lanes }) =>
-      overtakenLanesStatement(names)(first, { lanes, ids: failed.slice(0, lanes.length) }),
+      overtakenLanesStatement(names)(first, { lanes, ids: failed.slice(0, lanes.length) }, failed),
     expected: { indexes: { events: 'events_pkey' }, buffers: pages({ rows: overtakenRows }) },
   },
   'lanes of events': {

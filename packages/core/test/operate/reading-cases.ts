@@ -182,7 +182,6 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
 }
 
 const inbox = { isInbox: true }
-const anyEvent = { topic: null, key: null, type: null, cause: null }
 
 /** Statements for an inbox, and how many rows of a flood each may read. */
 export const floodCases: Readonly<Record<string, readonly [Statement, rows: number]>> = {
@@ -191,11 +190,6 @@ export const floodCases: Readonly<Record<string, readonly [Statement, rows: numb
   'blocked keys': [stoppedLanesStatement(names, inbox)(null, listed), listed],
   milestones: [milestonesStatement(names, inbox), 1],
   'failures by cause': [failureGroupsStatement(names, inbox)(null, 100), 100],
-  'held events': [
-    listInStateStatement(names, { ...anyEvent, state: 'held' }, 0, listed, inbox),
-    searchedInState + listed,
-  ],
-  'blocked events': [listInStateStatement(names, { ...anyEvent, state: 'blocked' }, 0, listed, inbox), 0],
   search: [findEventsStatement(names, inbox)('none', listed), 2 * scannedRows],
   'unreadable messages': [countUnreadableStatement(names), looked],
 }

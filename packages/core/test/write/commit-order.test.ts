@@ -238,7 +238,8 @@ it('a running relay publishes each key in the order of its updates, wherever the
       await outbox.transaction(async (tx) => {
         const enqueue = () => outbox.enqueue(tx, { topic: 'orders', key, payload: Buffer.from(n) })
         if (isFirst) await enqueue()
-        await tx.query({ text: 'update orders set updates = updates || $1::text where id = $2', values: [n, key] })
+        const text = 'update orders set updates = updates || $1::text where id = $2'
+        await tx.query({ text, values: [n, key], rowMode: 'array', types: { getTypeParser: () => String } })
         if (!isFirst) await enqueue()
       })
     }

@@ -7,7 +7,7 @@ type Command = [name: string, ...args: string[]]
 export async function redis(open: Disposal, { proxied, durable = true }: BrokerOptions): Promise<StartedBroker> {
   // The user is a setting of the server, so it exists again after a restart.
   const user = ['relay', 'on', '>secret', '~*', '&*', '+@all']
-  const server = open.use(await startRedis({ ...(durable === true && { appendOnly: true }), user }))
+  const server = open.use(await startRedis({ ...(durable && { appendOnly: true }), user }))
   const proxy = proxied ? open.use(await startProxy(server.port)) : undefined
   const url = proxy ? `redis://relay:secret@127.0.0.1:${proxy.port}` : server.url
   async function run(...commands: Command[]): Promise<void> {
