@@ -56,7 +56,7 @@ describe.each([
     const { url } = await serve(args)
     const { origin, search } = new URL(url)
     expect([(await fetch(url)).status, (await fetch(origin)).status]).toEqual([200, 403])
-    const body = new URLSearchParams({ verb: 'pause', topic })
+    const body = new URLSearchParams({ verb: 'pause', topic, reason: 'a test' })
     await fetch(`${origin}/action${search}`, { method: 'POST', body, headers: { origin } })
     const { rows } = await pool.query('select actor from outbox.audit where strpos(filter::text, $1) > 0', [
       `${topic}"`,

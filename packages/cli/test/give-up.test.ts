@@ -41,8 +41,10 @@ it('a give-up shows the keys and asks first, and no later repair or delivery app
   await ends.deliver('a1')
   expect(await ends.billing.effects()).toEqual(['a2', 'b1'])
   expect(objects(await ends.verify('--json'))).toMatchObject([{ ok: true, counts: { discarded: 1 } }])
-  const audit = await ends.billing.pool.query(`select affected, filter from inbox_billing.audit where verb = 'discard'`)
-  expect(audit.rows).toEqual([{ affected: '1', filter: { onlyInOrder: true, giveUp: ['late'] } }])
+  const audit = await ends.billing.pool.query(
+    `select affected, filter, detail #>> '{events,0,key}' as key from inbox_billing.audit where verb = 'discard'`,
+  )
+  expect(audit.rows).toEqual([{ affected: '1', filter: { onlyInOrder: true, giveUp: ['late'] }, key: 'a' }])
 })
 
 it.each(['late', 'unknown'] as const)('a give-up of the %s events leaves the other kind alone', async (kind) => {

@@ -37,7 +37,7 @@ describe('the command line on an inbox', () => {
     ['requeue 3 --dry-run', /^requeue would change 1 event.\n$/],
     ['replay 2 --dry-run', 'takes effect a second time'],
     ['discard 3 --dry-run', 'never handled'],
-    ['erase --key p --dry-run', /No handler runs for an erased event.*The inbox keeps 1/s],
+    ['erase --key p --dry-run', /still wait for their handler are skipped.*The inbox keeps 1/s],
     ['purge --retain-days 0 --dry-run', /14 days, as the consumer asked.*takes effect again/s],
     ['purge --retain-days 0 --force --dry-run', /would delete 1 event.*takes effect again/s],
     ['backoff', 'A consumer has its options in its code'],

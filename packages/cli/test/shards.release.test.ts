@@ -129,7 +129,7 @@ describe('three outboxes and a consumer with two inboxes', () => {
     ['status --consumer billing', 0, /^Consumer billing\/. .*Consumer billing\//s],
     ['top --once', 0, /\nOutbox eu .*\nOutbox us .*\nOutbox asia .*\nConsumer billing\/a .*\nConsumer billing\/b /],
     ['failed list', 1, /Outbox asia .*\n.*\n.*no such order/],
-    ['blocked --outbox acme:tenant_acme --outbox us', 0, /Outbox acme \(--outbox acme\)\nNo blocked keys/],
+    ['blocked --outbox acme:tenant_acme --outbox us', 1, /Outbox acme \(--outbox acme\)\nNo blocked keys/],
     ['status --outbox eu --outbox typo:tenant_akme', 1, /Outbox typo cannot be read/],
   ])('%s answers for every place', async (line, code, expected) => {
     const ended = await run(line)

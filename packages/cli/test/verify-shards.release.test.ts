@@ -187,7 +187,7 @@ it.each([
   const listed = (pattern: RegExp): string => all.match(pattern)?.join(' ') ?? ''
   const { cli, writeRoute } = await delivered(listed(/a\d/g), listed(/[b-z]\d/g), all.toLowerCase())
   writeRoute('route.mjs', byKey)
-  const { stdout, stderr } = await cli(`repair --consumer billing --route route.mjs --yes${flags}`)
+  const { stdout, stderr } = await cli(`repair --consumer billing --route route.mjs --out-of-order --yes${flags}`)
   expect(stdout).toContain('This assumes that billing has 2 inboxes')
   expect(stdout + stderr).toContain(expected)
 })
@@ -290,7 +290,7 @@ it('does not give a lone inbox the events of an outbox that it has never heard f
   expect(await ends.effects()).toEqual(['a1 a2 b1 b2', 'c1 c2'])
   expect((await cli('repair --consumer billing --yes --trust-inboxes')).stdout).toContain('2 events copied')
   const audit = await billing.eu.pool.query('select filter from inbox_billing.audit')
-  expect(audit.rows).toEqual([{ filter: { trustInboxes: true } }])
+  expect(audit.rows).toEqual([{ filter: { onlyInOrder: true, trustInboxes: true } }])
 })
 
 it('neither verifies nor copies the events that another inbox may have purged', async () => {

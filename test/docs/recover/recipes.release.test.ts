@@ -172,6 +172,8 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await commands.next()
       await billing.deploy({ route, acceptsGaps: true })
       await commands.next()
+      await shop.publish()
+      expect(await followAdvice(shop, billing)).toBeOneOf([[], ['discard']])
     },
   },
   'Copy production to staging': {

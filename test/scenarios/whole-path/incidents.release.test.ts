@@ -140,6 +140,8 @@ describe.skipIf(!available('redis', { own: true })).each(incidents.map((each) =>
         const ended = await path.paste(isAction(hint) ? `${hint} --dry-run` : hint)
         const seen = `${hint}\n${ended.stdout}${ended.stderr}`
         if (facts.includes('billing cannot be read') && ended.code === 3) continue
+        // A line of the log cannot know which events will be overtaken by the time of its command.
+        if (!current.includes(hint) && ended.stdout.includes('add --out-of-order')) continue
         expect(isAction(hint) ? [0] : [0, 1], seen).toContain(ended.code)
         expect(ended.stdout, seen).not.toBe('')
         if (isAction(hint)) expect(ended.stdout, seen).toMatch(previews[nameOf(hint)] ?? '')
