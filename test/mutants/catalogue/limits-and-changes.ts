@@ -2,10 +2,10 @@ import type { Mutant } from '../mutant.ts'
 
 const test = 'keep their promises in any order of steps'
 const reusedRowId = 'gives each event its own payload if row %i has another event when the payloads are loaded'
-/** `next` is the SQL after the audit, which tells the statements of the file apart. */
-const uncounted = (next: string) => ({
-  text: `auditSql(names, idsDetail)}${next}`,
-  becomes: `auditSql(names, idsDetail).replace('holds_version + 1', 'holds_version')}${next}`,
+/** `audit` is the call that writes the audit of one statement, and `next` is the SQL after it, if several statements have that call. */
+const uncounted = (audit: string, next = '') => ({
+  text: `${audit}}${next}`,
+  becomes: `${audit}.replace('holds_version + 1', 'holds_version')}${next}`,
 })
 
 /** Mutants that show only at a limit, or when a row changes under a relay. The model test finds most of them. */
@@ -40,14 +40,14 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'erase-notifies-no-relay',
     promise: 'operator',
     breaks: 'A relay publishes the content of erased events from its memory.',
-    ...uncounted('\n'),
+    ...uncounted('auditSql(names, idsDetail)', '\n'),
     test,
   },
   {
     name: 'discard-notifies-no-relay',
     promise: 'operator',
     breaks: 'A relay publishes discarded events from its memory.',
-    ...uncounted(',\n'),
+    ...uncounted('auditSql(names, discardDetail)'),
     test,
   },
   {

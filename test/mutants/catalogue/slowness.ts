@@ -62,7 +62,7 @@ export const slowness: readonly Mutant[] = [
     name: 'restart-waits-for-no-standby',
     promise: 'P1',
     breaks: 'After a restart, a relay publishes an event that a failover then loses together with its order.',
-    text: 'await awaitStandby(sessions.read)',
+    text: 'if (!this.#server.isChecked || this.#server.name === undefined) await awaitStandby(session)',
     becomes: '',
     test: 'a running relay publishes it only when the standby is back, and leaves one commit on the server meanwhile',
   },

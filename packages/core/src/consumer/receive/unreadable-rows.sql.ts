@@ -1,6 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { onPrimarySql } from '../../postgres/connection/session.sql.ts'
-import { hasKnownIdSql, isEventSql, isUnreadableSql, mayBeReadAgainSql } from '../../postgres/schema/rows.sql.ts'
+import { isEventSql, isUnreadableSql, knownIdHeader, mayBeReadAgainSql } from '../../postgres/schema/rows.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 
 /**
@@ -48,13 +48,13 @@ export interface UnreadableRow {
   /** `raw` of the message. */
   readonly json: string
   readonly problem: string
-  /** The message is held because it has the id of another event. */
-  readonly hasKnownId: boolean
+  /** The id of another event, if the message is held because it has that id too. */
+  readonly knownId: string | null
 }
 
 /** Reads the rows $1, unless they are erased or cut. Index: primary key. Locks: none. */
 export function unreadableRowsStatement(names: Names, ids: readonly string[]): Statement {
-  const text = `select id, payload, headers ->> 'problem', ${hasKnownIdSql}::int, ${onPrimarySql} from ${names.table('events')}
+  const text = `select id, payload, headers ->> 'problem', headers ->> '${knownIdHeader}', ${onPrimarySql} from ${names.table('events')}
 where id = any($1::bigint[]) and octet_length(payload) > 0 and content_type = 'application/json' order by id`
   return { text, values: [ids] }
 }
@@ -64,7 +64,7 @@ export function readUnreadableRows(rows: readonly Row[]): UnreadableRow[] {
     id: id as string,
     json: Buffer.from(payload as Uint8Array).toString(),
     problem: problem as string,
-    hasKnownId: knownId === '1',
+    knownId: knownId as string | null,
   }))
 }
 

@@ -2,7 +2,7 @@ import { commandFor } from '../../../kit/printed-command.ts'
 import { capital, forgottenAdvice, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { amount, plural } from '../../../kit/wording.ts'
 import { isErased, mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
-import type { LaterPublished, Released } from '../../actions/consequences.sql.ts'
+import type { Released } from '../../actions/consequences.sql.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { rowsIn, sum, total, type VerdictFacts } from '../facts.ts'
 import {
@@ -55,22 +55,13 @@ export function held(facts: VerdictFacts): Judged | undefined {
   }
 }
 
-export function whyHeld(
-  event: EventFacts,
-  released: Released | undefined,
-  later: LaterPublished | undefined,
-  terms: Vocabulary,
-): WhyAnswer {
+export function whyHeld(event: EventFacts, released: Released | undefined, terms: Vocabulary): WhyAnswer {
   const { events: count = 0, atLeast = false } = released ?? {}
   const behind = count === 0 ? '' : `, with ${atLeast ? 'at least ' : ''}${plural(count, 'event')} behind it`
   const effect = blocksNothing(event) ? 'is held' : `has blocked its key since ${time(event.readyAtMs)}${behind}`
-  const how =
-    (later?.events ?? 0) > 0
-      ? `Fix the cause. A later event of its key is ${terms.published} already, so only a requeue with --out-of-order sends it.`
-      : toRequeue(event, terms)
   return {
     state: 'held',
     sentence: `It failed ${times(event.attempts)} and ${effect}. Last error: ${lastError(event)}`,
-    action: isErased(event) ? wouldBeEmpty : how,
+    action: isErased(event) ? wouldBeEmpty : toRequeue(event, terms),
   }
 }
