@@ -604,7 +604,7 @@ importers:
   examples/background-handlers:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/core
       pg:
         specifier: ^8.23.1
@@ -623,7 +623,7 @@ importers:
   examples/custom-publisher:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/core
       nats:
         specifier: ^2.29.3
@@ -639,7 +639,7 @@ importers:
         version: 4.6.7
     devDependencies:
       '@inorder/conformance':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/conformance
       '@types/pg':
         specifier: ^8.23.1
@@ -651,10 +651,10 @@ importers:
   examples/database-libraries:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-redis-streams
       drizzle-orm:
         specifier: ^0.45.4
@@ -688,10 +688,10 @@ importers:
   examples/kafka:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/core
       '@inorder/relay-kafka':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-kafka
       kafkajs:
         specifier: ^2.2.4
@@ -713,13 +713,13 @@ importers:
   examples/nestjs:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/core
       '@inorder/nestjs':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/nestjs
       '@inorder/relay-redis-streams':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-redis-streams
       '@nestjs/common':
         specifier: ^11.2.14
@@ -765,19 +765,19 @@ importers:
         specifier: ^2.1.9
         version: 2.1.9(hono@4.13.19)
       '@inorder/core':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/core
       '@inorder/relay-kafka':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-kafka
       '@inorder/relay-rabbitmq':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-rabbitmq
       '@inorder/relay-redis-streams':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-redis-streams
       '@inorder/relay-sqs-fifo':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-sqs-fifo
       amqplib:
         specifier: ^2.3.1
@@ -808,10 +808,10 @@ importers:
   examples/prisma:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-redis-streams
       '@prisma/adapter-pg':
         specifier: ^7.10.1
@@ -839,10 +839,10 @@ importers:
   examples/rabbitmq:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/core
       '@inorder/relay-rabbitmq':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-rabbitmq
       amqplib:
         specifier: ^2.3.1
@@ -864,10 +864,10 @@ importers:
   examples/redis-streams:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-redis-streams
       ioredis:
         specifier: ^6.0.0
@@ -892,10 +892,10 @@ importers:
         specifier: ^3.1175.0
         version: 3.1175.0
       '@inorder/core':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/core
       '@inorder/relay-sqs-fifo':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-sqs-fifo
       pg:
         specifier: ^8.23.1
@@ -914,10 +914,10 @@ importers:
   examples/webhooks:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/core
       '@inorder/relay-http':
-        specifier: '>=0.10.0'
+        specifier: '>=0.11.0'
         version: link:../../packages/relay-http
       pg:
         specifier: ^8.23.1
@@ -1259,7 +1259,7 @@ importers:
   packages/relay-memory:
     dependencies:
       '@inorder/core':
-        specifier: workspace:>=0.10.0 <1.0.0
+        specifier: workspace:>=0.11.0 <1.0.0
         version: link:../core
     devDependencies:
       '@inorder/conformance':
@@ -1341,7 +1341,7 @@ importers:
   packages/telemetry:
     dependencies:
       '@inorder/core':
-        specifier: workspace:>=0.10.0 <1.0.0
+        specifier: workspace:>=0.11.0 <1.0.0
         version: link:../core
     devDependencies:
       '@inorder/harness':
