@@ -211,16 +211,17 @@ describe.skipIf(!available('kafka'))('events in flight to a Kafka cluster', () =
     expect(await fixture.count('attempts > 0')).toBe(0)
   }, 60_000)
 
-  test('continue behind one that is too large: it fails immediately, and the others spend no attempt', async () => {
+  test('continue behind one that is too large: it is held immediately, and the others spend no attempt', async () => {
     await using fixture = await openKafkaFixture(nodes, { maxEventBytes: 1_000_000 })
     await fixture.createTopic('limited', 1, { ...safe, 'max.message.bytes': '500000' })
     const body = (size: number): Buffer => Buffer.alloc(size)
     await fixture.write(keys.map((key) => ({ topic: 'limited', key, payload: body(50_000) })))
     await fixture.write([{ topic: 'limited', key: 'key-3', payload: body(700_000) }])
     await fixture.write(keys.map((key) => ({ topic: 'limited', key, payload: body(50_000) })))
-    await fixture.published(2 * keys.length)
-    expect(await fixture.count(`status = 'failed' and octet_length(payload) = 700000`)).toBe(1)
-    expect(await fixture.count(`status <> 'failed' and attempts > 0`)).toBe(0)
+    await fixture.published(2 * keys.length - 1)
+    await expect.poll(() => fixture.count(`status = 'held' and octet_length(payload) = 700000`)).toBe(1)
+    expect(await fixture.count(`status = 'pending' and key = 'key-3'`)).toBe(1)
+    expect(await fixture.count(`status <> 'held' and attempts > 0`)).toBe(0)
   }, 60_000)
 })
 

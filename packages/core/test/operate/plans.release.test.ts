@@ -276,9 +276,10 @@ function everyVerbKeepsItsPlan(): void {
       for (const [number, [name, { statement, expected }]] of Object.entries(cases).entries()) {
         const plan = await session.explain(`verb_${number}`, statement(ids), planning)
         // Operators switch JIT off, so the estimate does not matter. A list of event ids may be looked up as a bitmap, as one
-        // of row ids may.
+        // of row ids may. A generic plan keeps the filter's lookup of the first event of a key, which only a list runs.
+        const allowed = ['e is read through a bitmap of events_event_id_key', 'head is read through lane']
         const problems = [...problemsOf({ ...plan, cost: 0 }, expected), ...sequentialTables(plan)].filter(
-          (problem) => problem !== 'e is read through a bitmap of events_event_id_key',
+          (problem) => !allowed.includes(problem),
         )
         if (problems.length > 0) found[name] = [...problems, plan.text]
       }

@@ -117,7 +117,8 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
     },
     'a range of events': {
       statement: () => scanEventsStatement(names)(all, null, listed),
-      expected: { indexes: { e: 'events_pkey' }, buffers: pages({ scans: 3 + listed, rows: 5 * looked + listed }) },
+      // The filter has an outcome, so each of the 50,000 rows of the range looks up its last failure.
+      expected: { indexes: { e: 'events_pkey', events: 'events_pkey' }, buffers: pages({ scans: 5 * looked }) },
     },
     'events by what a person knows of them': {
       statement: ({ eventIds }) => findEventsStatement(names)(one(eventIds, noUuid), listed),

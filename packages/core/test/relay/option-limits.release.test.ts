@@ -55,7 +55,7 @@ function relayWith(fixture: OutboxFixture, name: keyof RelayOptions, value: unkn
   const others = { pollMaxMs: 'pollMinMs', backoffMaxMs: 'backoffMinMs', breakerMaxMs: 'breakerMinMs' } as const
   const least = name in others ? { [others[name as keyof typeof others]]: value } : {}
   try {
-    return fixture.relay({ ...least, [name]: value })
+    return fixture.relay({ ...least, onExhausted: 'skip', [name]: value })
   } catch (error) {
     if (!(error instanceof OutboxError) || error.code !== 'OPTIONS_INVALID') throw error
     expect(error.problems.map(({ path }) => path)).toContain(name)

@@ -86,7 +86,7 @@ async function keysOfOneSlot({ pool }: OutboxFixture, count: number): Promise<st
 }
 
 describe('an event that crashes the process that publishes it', { timeout: 120_000 }, () => {
-  it('fails with the cause crashed, and everything else is delivered in order', async () => {
+  it('is held with the cause crashed, and all other keys are delivered in order', async () => {
     await using fixture = await outboxFixture()
     const wanted: string[] = []
     for (let round = 0; round < 5; round++)
@@ -98,7 +98,7 @@ describe('an event that crashes the process that publishes it', { timeout: 120_0
       ({ payload }) => Buffer.from(payload ?? []).toString() === '7.2',
       delivered,
     )
-    await untilSurvived(wanted.length - 1)
+    await untilSurvived(wanted.length - 3)
     // Two until the slot is isolated, three with the event as the suspect; a very slow machine may add a few.
     expect(deaths.length).toBeGreaterThanOrEqual(5)
     const failed = await failedEvents(fixture)
@@ -110,7 +110,7 @@ describe('an event that crashes the process that publishes it', { timeout: 120_0
       first.set(key, [...(first.get(key) ?? []), round])
     }
     for (const [key, rounds] of first)
-      expect([key, rounds]).toEqual([key, key === '7' ? ['0', '1', '3', '4'] : ['0', '1', '2', '3', '4']])
+      expect([key, rounds]).toEqual([key, key === '7' ? ['0', '1'] : ['0', '1', '2', '3', '4']])
   })
 
   it('is distinguished from events that were in flight with it', async () => {

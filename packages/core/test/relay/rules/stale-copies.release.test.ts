@@ -11,7 +11,7 @@ const inOneBatch = { batchBytes: 2 }
 const twoBytes = { payload: `(n || '!')::bytea` }
 
 const actions: readonly [string, (fixture: OutboxFixture) => Promise<unknown>, string[]][] = [
-  ['erase', ({ operator }) => operator.erase({ ids }), ['', '']],
+  ['erase', ({ operator }) => operator.erase({ ids, status: 'pending' }), ['', '']],
   ['discard', ({ operator }) => operator.discard({ ids }), []],
   ['reschedule', ({ operator }) => operator.reschedule({ ids }, { at: new Date(Date.now() + 3_600_000) }), []],
   ['a pause of the topic', ({ operator }) => operator.pause({ topic: 'orders' }, reason), []],

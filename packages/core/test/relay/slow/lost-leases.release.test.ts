@@ -88,7 +88,8 @@ describe('a failover that loses the latest commits of the leases', () => {
     const cluster = await startCluster()
     const fixture = ended(await outboxFixture(undefined, { url: cluster.url }))
     await cluster.cutOff()
-    await fixture.polling({ group: 'billing', topics: ['orders'], retainPublishedMs: 3_600_000 })
+    // The relay registers, but its first poll waits for the standby.
+    await fixture.relay({ group: 'billing', topics: ['orders'], retainPublishedMs: 3_600_000 }).start()
     const stored = `select topic, retain_ms::int from outbox.retentions full join outbox.group_topics using (relay_group, topic)
       where relay_group = 'billing' and exists (table outbox.retentions) = exists (table outbox.group_topics)`
 
