@@ -1,5 +1,5 @@
 import { startKafka } from '@inorder/harness'
-import { afterAll, beforeAll, describe } from 'vitest'
+import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { positionTest, testPositions } from '../../core/test/support/position-cases.ts'
 import { clients } from './clients.ts'
 import { observe } from './fixture.ts'
@@ -61,9 +61,12 @@ describe('the positions of an inbox', () => {
             return own === end
           }),
         moveToEnd: (groupId: string) =>
-          withOwn(async ({ admin }) =>
-            admin.setOffsets({ groupId, topic, partitions: await admin.fetchTopicOffsets(topic) }),
-          ),
+          withOwn(async ({ admin }) => {
+            // A member that has stopped during a rebalance stays in its group until its session expires.
+            const state = async () => (await admin.describeGroups([groupId])).groups[0]?.state
+            await expect.poll(state, { timeout: 90_000 }).toBeOneOf(['Empty', 'Dead'])
+            await admin.setOffsets({ groupId, topic, partitions: await admin.fetchTopicOffsets(topic) })
+          }),
         removeMarks: (groupId: string) =>
           withOwn(async ({ admin }) => {
             const [committed] = await admin.fetchOffsets({ groupId, topics: [topic] })
