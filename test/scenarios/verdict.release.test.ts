@@ -210,7 +210,12 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
     {
       name: 'an event is rejected permanently',
       cause: ({ insert, relay }) =>
-        insert(1, fresh).then(() => relay(handling(() => Promise.reject(permanent(noAddress))))),
+        insert(1, fresh).then(() =>
+          relay(
+            handling(() => Promise.reject(permanent(noAddress))),
+            { onExhausted: 'skip' },
+          ),
+        ),
       doctor: ['failed-events'],
       headline: /^Event #1 of the key k failed, and will not be retried/,
       quoted: /the address is missing/,

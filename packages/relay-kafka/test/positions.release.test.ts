@@ -1,4 +1,4 @@
-import { startKafka } from '@inorder/harness'
+import { startKafka, until } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { positionTest, testPositions } from '../../core/test/support/position-cases.ts'
 import { clients } from './clients.ts'
@@ -64,7 +64,7 @@ describe('the positions of an inbox', () => {
           withOwn(async ({ admin }) => {
             // A member that has stopped during a rebalance stays in its group until its session expires.
             const state = async () => (await admin.describeGroups([groupId])).groups[0]?.state
-            await expect.poll(state, { timeout: 90_000 }).toBeOneOf(['Empty', 'Dead'])
+            await until(async () => expect(await state()).toBeOneOf(['Empty', 'Dead']), { timeoutMs: 90_000 })
             await admin.setOffsets({ groupId, topic, partitions: await admin.fetchTopicOffsets(topic) })
           }),
         removeMarks: (groupId: string) =>
