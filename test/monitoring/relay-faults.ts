@@ -180,7 +180,7 @@ export const relayFaults: readonly RelayFault[] = [
     when: 'the broker permanently rejects an event',
     async bringAbout(fixture) {
       fixture.broker.reject({ topic: 'orders' }, { as: 'permanent' })
-      await startRelay(fixture)
+      await fixture.outbox.relay({ publisher: fixture.publisher(), onExhausted: 'skip' }).start()
       await enqueue(fixture)
       const first = await scrape(fixture, 'outbox_events', (value) => value === 1, { state: 'failed' })
       return { scrapes: [first, await later(fixture, first)] }
@@ -191,7 +191,7 @@ export const relayFaults: readonly RelayFault[] = [
     when: 'an event is held and blocks its key',
     async bringAbout(fixture) {
       fixture.broker.reject({ topic: 'orders' }, { as: 'permanent' })
-      await fixture.outbox.relay({ publisher: fixture.publisher(), onExhausted: 'block' }).start()
+      await startRelay(fixture)
       await enqueue(fixture)
       const first = await scrape(fixture, 'outbox_events', (value) => value === 1, { state: 'held' })
       return { scrapes: [first, await later(fixture, first)] }

@@ -64,8 +64,8 @@ export async function expectProgramsToWork(
     .poll(() => rows('table invoices order by 1'), { timeout: 90_000 })
     .toEqual([1, 2].map((id) => ({ order_id: id, total: 25, paid: true })))
   await expect
-    .poll(() => rows(`select status from inbox_billing.events where key = '7' order by id`))
-    .toEqual([{ status: 'held' }, { status: 'pending' }])
+    .poll(() => rows(`select status, attempts > 0 as failing from inbox_billing.events where key = '7' order by id`))
+    .toEqual([true, false].map((failing) => ({ status: 'pending', failing })))
   consumer.process.kill('SIGTERM')
   expect(await consumer.end).toMatchObject({ how: 0 })
 }
