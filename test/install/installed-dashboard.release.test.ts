@@ -91,10 +91,10 @@ test.each([
       expect(await first.text()).toContain('No relay is running')
       for (const page of ['now', 'blocked', 'style.css', 'event?id=1', 'search?q=k'])
         expect([page, (await fetch(`${pages}/${page}`)).status]).toEqual([page, 200])
-      const body = new URLSearchParams({ verb: 'discard', id: '1', reason: 'a test' })
+      const body = new URLSearchParams({ verb: 'pause', topic: 't', reason: 'a test' })
       const headers = { 'sec-fetch-site': 'same-origin' }
       const answer = await fetch(`${pages}/action`, { method: 'POST', body, headers })
-      expect(await answer.text()).toContain('Event #1 was deleted.')
+      expect(await answer.text()).toContain('Paused.')
     } finally {
       server.kill()
       await once(server, 'exit')

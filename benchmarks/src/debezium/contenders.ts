@@ -65,8 +65,8 @@ function inorder(
         },
         async failure() {
           await using sql = await openClient(url)
-          const { rowCount } = await sql.query("select from outbox.events where status = 'failed'")
-          return `${String(rowCount)} failed`
+          const { rowCount } = await sql.query("select from outbox.events where status = 'held'")
+          return `${String(rowCount)} held`
         },
         log: () => relay.printed(),
         [Symbol.asyncDispose]: kill,
