@@ -5,6 +5,8 @@ import { eventually, idsOf, observe, publish, publishUntilAcknowledged, run } fr
 import { ownRedis } from './own-redis.ts'
 
 const { server, redis, observer, connected } = await ownRedis()
+// While Redis 6 rewrites its append-only file, it has a buffer of 10 MB, which alone would fill the server of these tests.
+await redis.config('SET', 'auto-aof-rewrite-percentage', '0')
 afterEach(() => redis.config('SET', 'maxmemory', '0'))
 
 /** Appends entries of 8 MB in all. Their ids make them decades old. */
