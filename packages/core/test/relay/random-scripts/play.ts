@@ -136,7 +136,7 @@ async function finish(playback: Playback): Promise<void> {
   for (let round = 0; round < 10; round++) {
     if ((await database.query(`select from outbox.events where status <> 'published'`)).length === 0) return
     await operator.reschedule({ status: ['pending', 'scheduled'] }, { at: 'now' })
-    await operator.requeue({ status: ['failed', 'held'] })
+    await operator.requeue({ status: ['failed', 'held'] }, { onlyInOrder: false })
     await relays.polls(2)
     await catchUp(playback, relays)
   }
