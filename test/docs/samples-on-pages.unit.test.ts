@@ -16,10 +16,10 @@ const pages = ownFiles(docs)
   .filter((path) => path.endsWith('.md') && !/^reference\/api\/|^\.vitepress\//.test(path))
   .concat(readdirSync(join(root, 'packages')).map((name) => `../packages/${name}/README.md`))
 
-/** These blocks name no file. readme-snippets.release.test.ts compiles the first kind, and tutorial.release.test.ts applies the second. */
-const testedElsewhere: Readonly<Record<string, string>> = {
-  'manual/6-your-database-library.md': 'ts',
-  'manual/1-tutorial.md': 'diff',
+/** These blocks name no file. readme-snippets.release.test.ts compiles the first kind, and tutorial.release.test.ts runs the other two. */
+const testedElsewhere: Readonly<Record<string, readonly string[]>> = {
+  'manual/6-your-database-library.md': ['ts'],
+  'manual/1-tutorial.md': ['js', 'diff'],
 }
 
 interface Block {
@@ -43,7 +43,8 @@ describe.each(pages)('the page %s', (page) => {
 
   test('shows only code from files that are compiled and tested', () => {
     for (const { file, language, code } of blocks) {
-      if (file === undefined && (notCode.has(language) || ['sh', testedElsewhere[page]].includes(language))) continue
+      if (file === undefined && (notCode.has(language) || ['sh', ...(testedElsewhere[page] ?? [])].includes(language)))
+        continue
       expect(file, `A sample that names no file:\n${code}`).toBeDefined()
       expect(read(root, file ?? ''), `${file} has not:\n${code}`).toContain(code)
     }

@@ -64,7 +64,7 @@ describe('the positions of an inbox', () => {
           withOwn(async ({ admin }) => {
             // A member that has stopped during a rebalance stays in its group until its session expires.
             const state = async () => (await admin.describeGroups([groupId])).groups[0]?.state
-            await until(async () => expect(await state()).toBeOneOf(['Empty', 'Dead']), { timeoutMs: 90_000 })
+            await until(async () => expect(['Empty', 'Dead']).toContain(await state()), { timeoutMs: 90_000 })
             await admin.setOffsets({ groupId, topic, partitions: await admin.fetchTopicOffsets(topic) })
           }),
         removeMarks: (groupId: string) =>

@@ -9,7 +9,7 @@ import { consumerFixture, effect, handReceiver, labelOf, message, type Options }
 /** `customer` is not a property of an event. */
 const withTypo = (event: object): unknown => (event as { customer: { address: string } }).customer.address
 const failing: Options = { handlers: { orders: withTypo }, maxAttempts: 3, backoffMinMs: 0 }
-const lineOfTypo = /at (?:\w+\.)?withTypo .*log\.test\.ts:9:/
+const lineOfTypo = /at (?:\w+\.)?withTypo .*log\.test\.ts:10:/
 
 function textLogger(): Logger & { readonly lines: string[] } {
   const lines: string[] = []

@@ -1,6 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { onPrimarySql } from '../../postgres/connection/session.sql.ts'
-import { isEventSql, isUnreadableSql, knownIdHeader, mayBeReadAgainSql } from '../../postgres/schema/rows.sql.ts'
+import { isEventSql, isUnreadableSql, knownIdSql, mayBeReadAgainSql } from '../../postgres/schema/rows.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 
 /**
@@ -54,7 +54,7 @@ export interface UnreadableRow {
 
 /** Reads the rows $1, unless they are erased or cut. Index: primary key. Locks: none. */
 export function unreadableRowsStatement(names: Names, ids: readonly string[]): Statement {
-  const text = `select id, payload, headers ->> 'problem', headers ->> '${knownIdHeader}', ${onPrimarySql} from ${names.table('events')}
+  const text = `select id, payload, headers ->> 'problem', ${knownIdSql}, ${onPrimarySql} from ${names.table('events')}
 where id = any($1::bigint[]) and octet_length(payload) > 0 and content_type = 'application/json' order by id`
   return { text, values: [ids] }
 }
