@@ -158,7 +158,9 @@ it('a handler does not get a payload that was erased after it had been loaded ah
   await replica.store(messages)
   await entered.opened
   expect(loaded).toEqual(['1', '2', '3'])
-  await replica.operator({ actor: 'jane' }).erase({ ids: ['2'] }, { reason: 'The customer has asked for it.' })
+  await replica
+    .operator({ actor: 'jane' })
+    .erase({ ids: ['2'], status: 'pending' }, { reason: 'The customer has asked for it.' })
   const polls = (): number => fixture.signals.filter(({ kind }) => kind === 'found').length
   const before = polls()
   await fixture.when(() => polls() >= before + 2)

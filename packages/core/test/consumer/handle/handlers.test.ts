@@ -152,7 +152,7 @@ describe('handlers', () => {
     ])
     await before.stop()
     const after = await fixture.started({ handlers: { placed: effect }, otherwise: effect })
-    await after.operator({ actor: 'jane' }).replay({ type: 'paid' })
+    await after.operator({ actor: 'jane' }).replay({ type: 'paid' }, { onlyInOrder: false })
     await after.drain()
     expect(await fixture.effects()).toEqual(['a1', 'a0', 'a2'])
   })
