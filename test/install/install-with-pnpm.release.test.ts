@@ -2,15 +2,19 @@ import { readdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { available } from '@inorder/harness'
 import { describe, expect, test } from 'vitest'
+import { emptyServers, expectReadmeOutput, savePrograms } from '../scenarios/readme-programs.ts'
 import { openEmptyProject } from './readme-install.ts'
 
 const published = { ok: true, events: 6, keys: 2 }
 
 describe.skipIf(!available('redis', { own: true }))('pnpm installs', { timeout: 900_000 }, () => {
-  test('from the git URL as the docs say', async () => {
+  test("from the git URL as the docs say, and the README's program runs", async () => {
     await using project = await openEmptyProject()
     await writeFile(join(project.folder, 'pnpm-workspace.yaml'), project.block('allowBuilds'))
     await project.type(project.block('pnpm add'))
+    const { env } = await emptyServers()
+    savePrograms(project.folder)
+    await expectReadmeOutput((file) => project.start(`node ${file}`, project.folder, env))
     expect(await project.publish('first-events.mjs')).toEqual(published)
   })
 

@@ -31,10 +31,15 @@ export async function emptyServers() {
 /** Writes the program of the README and those of the tutorial into the folder, and returns their paths. */
 export const savePrograms = (folder: string): string[] => [readme, tutorial].flatMap((page) => page.saveFiles(folder))
 
-/** Runs the program of the README and then those of the tutorial, and expects exactly the output that the pages show, without any warning. */
-export async function expectShownOutput(start: (file: string) => Program): Promise<void> {
+/** Runs the program of the README, and expects exactly the output that the page shows, without any warning. */
+export async function expectReadmeOutput(start: (file: string) => Program): Promise<void> {
   const stdout = readme.blocks('text')[0]?.replace(/^\$ .* node first\.mjs\n/, '')
   expect(await start('first.mjs').end).toMatchObject({ how: 0, stdout, stderr: '' })
+}
+
+/** Runs the program of the README and then those of the tutorial, and expects exactly the output that the pages show, without any warning. */
+export async function expectShownOutput(start: (file: string) => Program): Promise<void> {
+  await expectReadmeOutput(start)
   const writer = start('write.mjs')
   expect(await writer.end).toMatchObject({ how: 0, stderr: '' })
   const consumer = start('consume.mjs')

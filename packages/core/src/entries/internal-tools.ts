@@ -70,7 +70,7 @@ export async function databaseTime(outbox: WatchedOutbox): Promise<Date> {
   return withReading(partsOf(outbox), {}, async (session) => readClock((await session.run(clockStatement)).rows))
 }
 
-/** The words for a schema: those of an outbox, or of a consumer's inbox. @throws OutboxError as `databaseName`. */
+/** Returns the words for an outbox, or the words for an inbox if the schema belongs to a consumer. @throws OutboxError as `databaseName`. */
 export async function vocabulary(outbox: WatchedOutbox, options: ReadingOptions = {}): Promise<Vocabulary> {
   checkOptions('vocabulary', { ...outbox, ...options }, { ...watchedTable, ...readingTable })
   const parts = partsOf(outbox)

@@ -1,32 +1,18 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createRandom } from '@inorder/harness'
-import type pg from 'pg'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { diagnose } from '../../src/entries/doctor.ts'
-import { type OutboxFixture, outboxFixture } from '../support/outbox-fixture.ts'
+import type { OutboxFixture } from '../support/outbox-fixture.ts'
+import { transactionFixture } from '../support/transaction-fixture.ts'
 
 const hour = 3_600_000
-
-async function shop(): Promise<OutboxFixture & { begin(how?: string): Promise<pg.PoolClient> }> {
-  const fixture = await outboxFixture()
-  onTestFinished(() => Promise.resolve(fixture[Symbol.asyncDispose]()))
-  return {
-    ...fixture,
-    async begin(how = 'begin') {
-      const tx = await fixture.pool.connect()
-      onTestFinished(() => tx.release(true))
-      await tx.query(how)
-      return tx
-    },
-  }
-}
 
 const cancel = ({ outbox }: OutboxFixture, eventId: string): Promise<boolean> =>
   outbox.transaction((tx) => outbox.cancel(tx, eventId))
 
 it('cancel deletes only a scheduled event, and says whether it did', async () => {
-  const fixture = await shop()
+  const fixture = await transactionFixture()
   const [scheduled, pending, retrying] = [randomUUID(), randomUUID(), randomUUID()]
   await fixture.enqueue(
     { eventId: scheduled, payload: 1, delayMs: hour },
@@ -46,12 +32,12 @@ it('cancel deletes only a scheduled event, and says whether it did', async () =>
 })
 
 it('cancel refuses a row id before it sends anything', async () => {
-  const fixture = await shop()
+  const fixture = await transactionFixture()
   await expect(cancel(fixture, '17')).rejects.toThrow('must be a UUID, but is 17. Pass the eventId')
 })
 
 it('a transaction can move a reminder, by cancelling it and enqueuing its id again', async () => {
-  const fixture = await shop()
+  const fixture = await transactionFixture()
   const { outbox } = fixture
   const reminder = { topic: 'orders', key: 'a', eventId: randomUUID(), payload: 1, delayMs: hour }
   const results = await outbox.transaction((tx) =>
@@ -67,7 +53,7 @@ it('a transaction can move a reminder, by cancelling it and enqueuing its id aga
 })
 
 it('an open transaction that has cancelled an event delays no other event, and its rollback lets the event go out', async () => {
-  const fixture = await shop()
+  const fixture = await transactionFixture()
   const eventId = randomUUID()
   await fixture.enqueue({ eventId, payload: 'cancelled', delayMs: 1 })
   const tx = await fixture.begin()
@@ -80,7 +66,7 @@ it('an open transaction that has cancelled an event delays no other event, and i
 })
 
 it('in a race with their due times, events are either cancelled or delivered once, as the results said', async () => {
-  const fixture = await shop()
+  const fixture = await transactionFixture()
   const { outbox } = fixture
   const random = createRandom(7)
   await fixture.polling()
@@ -120,7 +106,7 @@ it('in a race with their due times, events are either cancelled or delivered onc
 
 describe('the SQL function cancel', () => {
   it('serves a role that may only write events, and no role that may not', async () => {
-    const fixture = await shop()
+    const fixture = await transactionFixture()
     const [writer, reader, eventId] = [
       `writer_${randomUUID().slice(0, 8)}`,
       `reader_${randomUUID().slice(0, 8)}`,
@@ -140,7 +126,7 @@ describe('the SQL function cancel', () => {
   })
 
   it('is restored by the SQL that the doctor prints', async () => {
-    const fixture = await shop()
+    const fixture = await transactionFixture()
     await fixture.pool.query('drop function outbox.cancel')
     await expect(cancel(fixture, randomUUID())).rejects.toMatchObject({ code: 'SCHEMA_BEHIND' })
     const { findings } = await diagnose(fixture.watched)

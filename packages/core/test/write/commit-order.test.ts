@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { createRandom } from '@inorder/harness'
 import type pg from 'pg'
-import { describe, expect, it, onTestFinished } from 'vitest'
-import { failed, insertEvents, type OutboxFixture, outboxFixture } from '../support/outbox-fixture.ts'
+import { describe, expect, it } from 'vitest'
+import { failed, insertEvents, type OutboxFixture } from '../support/outbox-fixture.ts'
+import { type TransactionFixture, transactionFixture } from '../support/transaction-fixture.ts'
 
 /** Writes one event of the order 7, or of another key. */
 type Writer = (tx: pg.PoolClient, payload: string, key?: string) => Promise<unknown>
@@ -10,17 +11,10 @@ type Writer = (tx: pg.PoolClient, payload: string, key?: string) => Promise<unkn
 const insert: Writer = (tx, payload, key = '7') =>
   tx.query(`insert into outbox.events (topic, key, payload) values ('orders', $1, $2)`, [key, Buffer.from(payload)])
 
-async function shop(): Promise<OutboxFixture & { begin(how?: string): Promise<pg.PoolClient>; enqueue7: Writer }> {
-  const fixture = await outboxFixture()
-  onTestFinished(() => Promise.resolve(fixture[Symbol.asyncDispose]()))
+async function shop(): Promise<TransactionFixture & { enqueue7: Writer }> {
+  const fixture = await transactionFixture()
   return {
     ...fixture,
-    async begin(how = 'begin') {
-      const tx = await fixture.pool.connect()
-      onTestFinished(() => tx.release(true))
-      await tx.query(how)
-      return tx
-    },
     enqueue7: (tx, payload, key = '7') =>
       fixture.outbox.enqueue(tx, { topic: 'orders', key, payload: Buffer.from(payload) }),
   }
