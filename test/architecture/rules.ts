@@ -25,10 +25,10 @@ export const sqlFaults: Rule = (path, content) => {
 }
 
 const MARK_HOMES = /\/(rows\.sql\.ts$|migrations\/)/
-const MARK = '(unreadableTopic|damageType|erasedError|forgottenError|inOrderHeader|knownIdHeader)'
+const MARK = '(unreadableTopic|damageType|erasedError|forgottenError|inOrderHeader|knownIdHeader|decodedIdHeader)'
 const MARK_USES = [
   // The mark is spelled out.
-  /inorder\.(unreadable|damage)|'(known-id|in-order)'|error text was erased|has purged events of that age\. It may/,
+  /inorder\.(unreadable|damage)|'(known-id|decoded-id|in-order)'|error text was erased|has purged events of that age\. It may/,
   // TypeScript or SQL compares it.
   new RegExp(String.raw`([=!]==|\bcase) ${MARK}|${MARK} [=!]==|(=|<>|->>|distinct from) '?\$\{(\w+\()?${MARK}`),
   /failed_at is not null|count\((e\.)?failed_at\)/,

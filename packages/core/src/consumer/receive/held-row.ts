@@ -12,6 +12,8 @@ export interface HeldMessage {
   readonly row: ReceivedEvent
   /** Why the message could not be read, or what the damage is. */
   readonly problem: string
+  /** The message must never be read again. */
+  readonly isFinal?: true
 }
 
 export const mostReasonCharacters = 500
@@ -56,7 +58,7 @@ export function heldIdOf(raw: unknown): string {
 }
 
 /** Returns the error with which such a row becomes a dead letter when the relay reads it, or undefined for a real event. */
-export function reasonToHold(row: OutboxEvent): string | undefined {
+export function reasonToHold(row: Pick<OutboxEvent, 'topic' | 'type' | 'headers'>): string | undefined {
   const kind = kindOfRow(row)
   if (kind === 'event') return undefined
   const { problem = 'the reason was erased', advice = usualAdvice } = row.headers

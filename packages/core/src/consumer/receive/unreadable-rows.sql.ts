@@ -1,6 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { onPrimarySql } from '../../postgres/connection/session.sql.ts'
-import { isEventSql, isUnreadableSql, knownIdSql, mayBeReadAgainSql } from '../../postgres/schema/rows.sql.ts'
+import { hasKnownIdSql, isEventSql, isUnreadableSql, mayBeReadAgainSql } from '../../postgres/schema/rows.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 
 /**
@@ -48,13 +48,13 @@ export interface UnreadableRow {
   /** `raw` of the message. */
   readonly json: string
   readonly problem: string
-  /** The id of another event, if the message is held because it has that id too. */
-  readonly knownId: string | null
+  /** The message is held because it has the id of another event. */
+  readonly hasKnownId: boolean
 }
 
 /** Reads the rows $1, unless they are erased or cut. Index: primary key. Locks: none. */
 export function unreadableRowsStatement(names: Names, ids: readonly string[]): Statement {
-  const text = `select id, payload, headers ->> 'problem', ${knownIdSql}, ${onPrimarySql} from ${names.table('events')}
+  const text = `select id, payload, headers ->> 'problem', ${hasKnownIdSql}::int, ${onPrimarySql} from ${names.table('events')}
 where id = any($1::bigint[]) and octet_length(payload) > 0 and content_type = 'application/json' order by id`
   return { text, values: [ids] }
 }
@@ -64,8 +64,15 @@ export function readUnreadableRows(rows: readonly Row[]): UnreadableRow[] {
     id: id as string,
     json: Buffer.from(payload as Uint8Array).toString(),
     problem: problem as string,
-    knownId: knownId as string | null,
+    hasKnownId: knownId === '1',
   }))
+}
+
+/** Gives row $1 the headers $2, and the error $3 if it has one already. An erased row stays as it is. Index: primary key. Locks: the row. */
+export function changeReasonStatement(names: Names, id: string, headers: string, error: string | null): Statement {
+  const text = `update ${names.table('events')} set headers = $2::text::jsonb, last_error = case when last_error is not null then $3::text end
+where id = $1::bigint and octet_length(payload) > 0`
+  return { text, values: [id, headers, error] }
 }
 
 /** Deletes the rows $1 with their failures. Indexes: the primary keys. Locks: the rows. */
