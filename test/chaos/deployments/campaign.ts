@@ -104,7 +104,8 @@ export async function runDeployments(plan: DeploymentsPlan, program: Program) {
 
   say(`replaying ${beforeReplay.skips.length} skipped events`)
   await using inbox = createOutbox({ client: fromPg(db), schema: `inbox_${consumerName}` })
-  await inbox.operator({ actor: 'chaos' }).replay({ skipped: true })
+  // Later events of their keys have taken effect, so a plain replay would leave most of them out.
+  await inbox.operator({ actor: 'chaos' }).replay({ skipped: true }, { onlyInOrder: false })
   await noting(until('handled after the replay', unfinished))
   await Promise.all([
     ...relays.names.map((name) => relays.stop(name)),

@@ -147,7 +147,12 @@ describe.each(['redis', 'kafka', 'rabbitmq-classic', 'sqs'] as const)('on %s', {
 
       await atTime.started({ handlers, decode, startAt, group: client, receiver: await receiverOf(a) })
       await expect.poll(() => atTime.effects(), slowly).toEqual(['old', 'new'])
-      expect([Object.keys(await now.rows()), Object.keys(await atTime.rows())].flat()).toHaveLength(5)
+      // On Redis, the inbox's position belongs to one group. So under another group, it reports for each stream that it may have missed messages.
+      const reports = client === 'redis' ? [a, b].map((stream) => `{"damage":"${stream} replaced`) : []
+      const rows = [await now.rows(), await atTime.rows()].flatMap((each) => Object.keys(each))
+      expect(rows.map((row) => row.replace(/(?<= replaced) .*/, '')).toSorted()).toEqual(
+        ['new', 'while down', 'renamed', 'old', 'new', ...reports].toSorted(),
+      )
     },
   )
 })
