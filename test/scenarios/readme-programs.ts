@@ -28,7 +28,7 @@ export async function emptyServers() {
   return { redis, env, rows: async (sql: string) => (await pool.query<object>(sql)).rows }
 }
 
-/** Writes the program of the README and those of the tutorial into the folder, and returns their paths. */
+/** Writes the program of the README and the programs of the tutorial into the folder, and returns their paths. */
 export const savePrograms = (folder: string): string[] => [readme, tutorial].flatMap((page) => page.saveFiles(folder))
 
 /** Runs the program of the README, and expects exactly the output that the page shows, without any warning. */
@@ -37,7 +37,7 @@ export async function expectReadmeOutput(start: (file: string) => Program): Prom
   expect(await start('first.mjs').end).toMatchObject({ how: 0, stdout, stderr: '' })
 }
 
-/** Runs the program of the README and then those of the tutorial, and expects exactly the output that the pages show, without any warning. */
+/** Runs the program of the README and then the programs of the tutorial, and expects exactly the output that the pages show, without any warning. */
 export async function expectShownOutput(start: (file: string) => Program): Promise<void> {
   await expectReadmeOutput(start)
   const writer = start('write.mjs')
