@@ -145,7 +145,9 @@ function propertiesOf(
       'CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,SSL:SSL,SASL_SSL:SASL_SSL',
     'log.dirs': join(folder, 'log'),
     'offsets.topic.replication.factor': '1',
+    // By default each of these topics has 50 partitions. On a busy disk, creating them keeps the broker from learning of other topics.
     'offsets.topic.num.partitions': '1',
+    'transaction.state.log.num.partitions': '1',
     'transaction.state.log.replication.factor': '1',
     'transaction.state.log.min.isr': '1',
     'share.coordinator.state.topic.replication.factor': '1',
