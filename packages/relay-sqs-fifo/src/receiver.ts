@@ -47,6 +47,7 @@ export function sqsFifoReceiver(options: SqsFifoReceiverOptions | SqsFifoQueueOp
   const { queue, visibilityS } = settings
   /** How many messages a poll asks for. It outlives a connection, because a page that does not arrive in time ends its connection. */
   let most = mostOfAReceive
+  const undeleted: Message[][] = []
 
   /** After a slow page it asks for one message, and then for twice as many after each quick page. */
   async function poll(page: Page): Promise<Message[]> {
@@ -98,9 +99,11 @@ export function sqsFifoReceiver(options: SqsFifoReceiverOptions | SqsFifoQueueOp
       )
     },
     async receive(context) {
-      await connected(context.signal, (page) => receiveAll(page, poll, settings, context)).catch((error: unknown) => {
-        if (!context.signal.aborted) throw error
-      })
+      await connected(context.signal, (page) => receiveAll(page, { poll, undeleted }, settings, context)).catch(
+        (error: unknown) => {
+          if (!context.signal.aborted) throw error
+        },
+      )
     },
   }
 }
@@ -119,6 +122,13 @@ async function attributesOf(
   }
 }
 
+/** What the connections of one receiver share. */
+interface AcrossConnections {
+  readonly poll: (page: Page) => Promise<Message[]>
+  /** Stored pages whose deletion has failed. They block their groups while SQS hides them, so the next connection deletes them. */
+  readonly undeleted: Message[][]
+}
+
 /**
  * Runs loops of receive, store and delete. They cannot cause a gap: SQS delivers a message only with all earlier ones of
  * its group that are not deleted. A loop that gets messages starts another, and an idle one ends if another polls.
@@ -127,7 +137,7 @@ async function attributesOf(
  */
 async function receiveAll(
   page: Page,
-  poll: (page: Page) => Promise<Message[]>,
+  { poll, undeleted }: AcrossConnections,
   settings: ReceiverSettings,
   { store, countWith }: ReceiverContext,
 ): Promise<void> {
@@ -160,7 +170,10 @@ async function receiveAll(
         await inTime(last.signal, (signal) => putBack({ ...page, signal }, messages))
         throw error
       }
-      await deleteStored({ ...page, signal: last.signal }, messages)
+      await deleteStored({ ...page, signal: last.signal }, messages).catch((error: unknown) => {
+        undeleted.push(messages)
+        throw error
+      })
     }
   }
 
@@ -173,6 +186,8 @@ async function receiveAll(
       ? undefined
       : [{ where: `the queue ${settings.queue}`, messages, staleMs: staleCountsMs }]
   })
+  // A second failure must not keep the other groups waiting. Such a page comes again, as a duplicate.
+  await Promise.allSettled(undeleted.splice(0).map((messages) => deleteStored(page, messages)))
   addLoop()
   while (loops.size > 0) await Promise.all(loops)
   last.release()

@@ -209,6 +209,31 @@ describe('sqsFifoReceiver', async () => {
     expect(String(await ended)).toContain('could not be deleted, InternalError')
   })
 
+  /** Returns a receiver whose first connection has stored an event of the key `a`, and has ended when SQS refused the deletion. */
+  async function afterFailedDeletion(topic: string): Promise<Receiver> {
+    await filled(topic, 1)
+    const receiver = receiverOf(topic, { ...through, concurrency: 1, visibilityTimeoutMs: 600_000 })
+    sqsProxy.fault = (operation) =>
+      operation === 'DeleteMessageBatch' ? { status: 503, error: 'ServiceUnavailable' } : undefined
+    expect(String(await connect(receiver).ended)).toContain('ServiceUnavailable')
+    return receiver
+  }
+
+  test('deletes a stored page after an outage, so that its key does not wait for the visibility timeout', async () => {
+    const receiver = await afterFailedDeletion('resumed')
+    sqsProxy.fault = () => undefined
+    const later = await filled('resumed', 1)
+    const { ids } = connect(receiver)
+    await expect.poll(() => ids).toEqual(idsOf(later))
+  })
+
+  test('receives other keys if the next connection cannot delete a stored page either', async () => {
+    const receiver = await afterFailedDeletion('undeletable')
+    const others = await filled('undeletable', 1, ['b'])
+    const { ids } = connect(receiver)
+    await expect.poll(() => ids).toEqual(idsOf(others))
+  })
+
   test('stores as many pages at the same time as concurrency allows', async () => {
     const events = await filled('wide', 10, ['a', 'b', 'c', 'd', 'e', 'f'])
     const opened = new AbortController()
