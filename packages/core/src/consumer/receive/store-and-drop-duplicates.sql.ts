@@ -4,7 +4,7 @@ import { asBuffer } from '../../kit/adapter/raw-message.ts'
 import type { SignalEvent } from '../../contract/signals.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { onPrimarySql, withFlushSql } from '../../postgres/connection/session.sql.ts'
-import { forgottenError, isErasedSql, isEventSql } from '../../postgres/schema/rows.sql.ts'
+import { forgottenError, hasDecodedIdSql, isErasedSql, isEventSql } from '../../postgres/schema/rows.sql.ts'
 import type { CameBy } from '../../postgres/schema/inbox-record.sql.ts'
 import { type Names, quoteLiteral, statementName } from '../../postgres/schema/names.ts'
 import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
@@ -77,7 +77,7 @@ export interface StoreRules {
  * - The positions move only if every event is new, because an apparent duplicate may still have to be stored as a held message.
  * - A duplicate has the id, topic, key and type of a known event. Another event with a known id is stored under its second id.
  * - With Debezium, the handlers decide whether a message's type is read. So its duplicate may lack the type, or be the first to have it.
- * - A message that was discarded or erased while it was unreadable stays so.
+ * - A message that was discarded or erased while it was unreadable stays so. One that has a known id from `decode` stays held.
  * - No conflict clause: it would drop such an event if its rival has not committed yet.
  * - A message may have been handled and purged, unless it is newer than all purged events of its topic: by its event's creation,
  *   or at the broker. A scheduled or replayed event is new only there.
@@ -110,7 +110,7 @@ export function storeEventsStatement(
     from unnest((select $1::uuid[]), $2::text[], $3::text[], $4::text[], ${payloads}, $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[], $12::uuid[], $13::bigint[], $14::text[]) with ordinality
       listed(event_id, topic, key, type, payload, content_type, headers, created_at, offered_at, held_as, outbox_id, came_by, position)) listed
   where held_as is null or not (exists (select from ${discarded} p where p.consumer = $10::text and p.event_id = held_as offset 0)
-    or exists (select from ${events} e where e.event_id = held_as and ${isErasedSql} offset 0))
+    or exists (select from ${events} e where e.event_id = held_as and (${isErasedSql} or ${hasDecodedIdSql}) offset 0))
   order by second_id, position),
 compared as materialized (
   select given.*, coalesce(

@@ -1,6 +1,12 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { onPrimarySql } from '../../postgres/connection/session.sql.ts'
-import { hasKnownIdSql, isEventSql, isUnreadableSql, mayBeReadAgainSql } from '../../postgres/schema/rows.sql.ts'
+import {
+  hasDecodedIdSql,
+  hasKnownIdSql,
+  isEventSql,
+  isUnreadableSql,
+  mayBeReadAgainSql,
+} from '../../postgres/schema/rows.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 
 /**
@@ -75,9 +81,12 @@ where id = $1::bigint and octet_length(payload) > 0`
   return { text, values: [id, headers, error] }
 }
 
-/** Deletes the rows $1 with their failures. Indexes: the primary keys. Locks: the rows. */
+/**
+ * Deletes the rows $1 with their failures. It keeps a row that another replica has just marked with a known id from `decode`, because
+ * that mark has kept its event from being stored. Indexes: the primary keys. Locks: the rows.
+ */
 export function deleteUnreadableStatement(names: Names, ids: readonly string[]): Statement {
-  const text = `with deleted as (delete from ${names.table('events')} where id = any($1::bigint[]) returning id)
+  const text = `with deleted as (delete from ${names.table('events')} where id = any($1::bigint[]) and not ${hasDecodedIdSql} returning id)
 delete from ${names.table('failures')} where event = any(array(select id from deleted))`
   return { text, values: [ids] }
 }

@@ -35,6 +35,6 @@ export function unreadable({ nowMs, counted, unreadable: example, damage, terms 
 export function whyUnreadable(event: EventFacts, terms: Vocabulary): Omit<WhyAnswer, 'state'> {
   return {
     sentence: `The consumer could not read this message, and keeps it. No key waits for it. Last error: ${lastError(event)}`,
-    action: `Look at its content to find the sender. If it matters, set or correct the option decode. Requeue it if it then stays. Otherwise discard it: ${inlineCommand(terms, 'discard', { eventId: event.eventId })}.`,
+    action: `Look at its content to find the sender. If it matters, set or correct the option decode, unless the error gives other advice. Requeue it if it then stays. Otherwise discard it: ${inlineCommand(terms, 'discard', { eventId: event.eventId })}.`,
   }
 }
