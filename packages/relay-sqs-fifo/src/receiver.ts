@@ -186,8 +186,8 @@ async function receiveAll(
       ? undefined
       : [{ where: `the queue ${settings.queue}`, messages, staleMs: staleCountsMs }]
   })
-  // A second failure must not keep the other groups waiting. Such a page comes again, as a duplicate.
-  await Promise.allSettled(undeleted.splice(0).map((messages) => deleteStored(page, messages)))
+  // The other groups must not wait for these deletions. If one fails a second time, its page comes again, as a duplicate.
+  void Promise.allSettled(undeleted.splice(0).map((messages) => deleteStored(page, messages)))
   addLoop()
   while (loops.size > 0) await Promise.all(loops)
   last.release()

@@ -234,6 +234,16 @@ describe('sqsFifoReceiver', async () => {
     await expect.poll(() => ids).toEqual(idsOf(others))
   })
 
+  test('receives other keys while the second deletion of a stored page gets no answer', async () => {
+    const receiver = await afterFailedDeletion('unanswered')
+    sqsProxy.fault = (operation) =>
+      operation === 'DeleteMessageBatch' ? { after: new Promise(() => undefined) } : undefined
+    const others = await filled('unanswered', 1, ['b'])
+    const { ids } = connect(receiver)
+    // The receiver gives up on a request after 15 seconds, so a longer wait would prove nothing.
+    await expect.poll(() => ids, { timeout: 10_000 }).toEqual(idsOf(others))
+  })
+
   test('stores as many pages at the same time as concurrency allows', async () => {
     const events = await filled('wide', 10, ['a', 'b', 'c', 'd', 'e', 'f'])
     const opened = new AbortController()
