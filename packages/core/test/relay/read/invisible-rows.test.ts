@@ -1,8 +1,15 @@
+import { startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
 import { relayMany } from '../../../src/entries/many.ts'
 import { fromPg, type SqlConnection } from '../../../src/index.ts'
-import { type FixtureClient, insertEvents, type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
+import {
+  type FixtureClient,
+  type FixtureOptions,
+  insertEvents,
+  type OutboxFixture,
+  outboxFixture,
+} from '../../support/outbox-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 
 const rows = 30_000
@@ -13,9 +20,9 @@ const entriesSql = `select sum(pg_stat_get_xact_tuples_returned(indexrelid)) fro
  * of `relayMany` counts as a poll.
  * Inside a transaction the server does not reset that number.
  */
-async function countingFixture(): Promise<
-  OutboxFixture & { readonly client: FixtureClient; readonly read: Record<'polls' | 'sweeps', number[]> }
-> {
+async function countingFixture(
+  options: Pick<FixtureOptions, 'url'> = {},
+): Promise<OutboxFixture & { readonly client: FixtureClient; readonly read: Record<'polls' | 'sweeps', number[]> }> {
   const read = { polls: [] as number[], sweeps: [] as number[] }
   const counting = (connection: SqlConnection): SqlConnection => ({
     ...connection,
@@ -39,7 +46,7 @@ async function countingFixture(): Promise<
     ...client,
     connect: async () => counting(await client.connect()),
   })
-  const fixture = await outboxFixture(undefined, { alter })
+  const fixture = await outboxFixture(undefined, { ...options, alter })
   return Object.assign(fixture, { read, client: alter(fromPg(fixture.pool)) })
 }
 
@@ -120,7 +127,10 @@ it.each([
 ])(
   'relayMany does not keep reading the %s during a long transaction, and finds the event of that transaction',
   async (_, columns, change) => {
-    await using fixture = await countingFixture()
+    // When an older transaction commits in any database of the server, the next search has to begin at that transaction.
+    // So this test needs a server on which no other test runs.
+    await using server = await startPostgres({ settings: { autovacuum: 'off' } })
+    await using fixture = await countingFixture({ url: await server.createDatabase() })
     await using long = await openTransaction(fixture, `begin; insert into outbox.events (topic) values ('late')`)
     await insertEvents(fixture.pool, 1000, { key: 'n::text', ...columns })
     await fixture.pool.query(change)
