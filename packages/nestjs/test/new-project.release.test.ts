@@ -93,6 +93,8 @@ describe('a project from the CLI of NestJS', () => {
       const answers = ['--skip-git', '--skip-install', '--package-manager', 'npm']
       await runCommand('npx', ['--yes', `@nestjs/cli@${major}`, 'new', name, ...answers], { cwd: place })
       await addSources(cwd)
+      // This test never lints, and npm installs nothing while the linter of Nest 12 asks for a peer that the registry does not have yet.
+      await runCommand('npm', ['pkg', 'delete', 'devDependencies.oxlint', 'devDependencies.oxlint-tsgolint'], { cwd })
       const options = ['--no-audit', '--no-fund', '--ignore-scripts']
       await runCommand('npm', ['install', ...options, ...tarballs, ...packages, 'pg@8', '@types/pg@8'], { cwd })
       await runCommand('npm', ['run', 'build'], { cwd })
