@@ -1,5 +1,6 @@
 import { once } from 'node:events'
-import type { AddressInfo } from 'node:net'
+import { type AddressInfo, connect as connectTcp, createServer as createTcpServer } from 'node:net'
+import { pipeline } from 'node:stream'
 import { createServer } from 'node:tls'
 import type { Publisher } from '@inorder/core'
 import { startRedis } from '@inorder/harness'
@@ -66,6 +67,25 @@ describe('a password that changes under a running publisher', () => {
     const connection = { ...address, password: () => Promise.reject(new Error('no token today')) }
     await expect(connected({ connection })).rejects.toThrow('no token today')
   })
+})
+
+// After such news, ioredis moves to a connection that the fence does not know, so a write that has timed out could still arrive.
+test('a publisher does not ask for news of maintenance, although ioredis does so by default', async () => {
+  let sent = ''
+  await using recorder = createTcpServer((client) => {
+    client.on('data', (bytes) => (sent += bytes.toString('latin1')))
+    pipeline(client, connectTcp(server.port, '127.0.0.1'), client, () => undefined)
+  })
+  await once(recorder.listen(0, '127.0.0.1'), 'listening')
+  const connection = { host: '127.0.0.1', port: (recorder.address() as AddressInfo).port }
+  const plain = new Redis(connection)
+  await plain.ping().finally(() => plain.disconnect())
+  expect(sent).toMatch(/MAINT_NOTIFICATIONS/i)
+
+  sent = ''
+  const publisher = await connected({ connection })
+  await publishUntilAcknowledged(publisher, run(1)).finally(() => publisher.close())
+  expect(sent).not.toMatch(/MAINT_NOTIFICATIONS/i)
 })
 
 test('a user without the command CLIENT publishes without a fence', async () => {
