@@ -62,6 +62,7 @@ function guard<Tx extends object>(tx: Tx, scope: Scope, level: 'transaction' | '
     async function send(sent: LazyQuery): Promise<void> {
       if (path !== undefined) sent.strings = [readFileSync(path, 'utf8')]
       rejectAfterClose(sent, scope)
+      scope.onQuery?.(sent)
       if (sent.streaming === true) guardCopy(sent, scope).catch(noop)
       const answer = sendGuarded(scope.user === 'handler' && textOf(sent), scope, (instead) =>
         instead === undefined ? handler(sent) : call('unsafe', instead),

@@ -2,19 +2,24 @@ import { OutboxError } from '../../contract/errors.ts'
 import { sqlFault } from '../connection/sql-state.ts'
 import { refuseSwallowed } from './guarded-session.ts'
 import { refuseUndone } from './late-failure.ts'
-import { type Begin, type LibraryTransaction, libraryTransaction } from './library-transaction.ts'
+import { type Begin, justChecked, type LibraryTransaction, libraryTransaction } from './library-transaction.ts'
 import { swallowedFailure } from './refusals.ts'
+import type { Guard } from './scope.ts'
 
-/** A query of postgres.js 3 on its way to a connection. */
+/** A query of postgres.js on its way to a connection. */
 interface DriverQuery extends PromiseLike<{ readonly command: string }> {
   readonly strings: readonly string[]
   options: object
+  /** Version 4 sets this when it sends the query. The lease is the transaction's hold on that connection. */
+  readonly connection?: { readonly lease?: QueryRoute<'send'> | null }
 }
 
-interface DriverConnection {
-  execute(query: DriverQuery): unknown
+/** An object of the driver, through whose method every query of a transaction passes. */
+type QueryRoute<Method extends string> = Record<Method, (query: DriverQuery) => unknown> & {
   [collected]?: DriverQuery[] | undefined
 }
+
+type DriverConnection = QueryRoute<'execute'>
 
 /** A transaction of postgres.js 3. The option `onexecute` is how `sql.begin` itself learns its connection. */
 interface DriverTransaction {
@@ -28,6 +33,7 @@ const collected = Symbol.for('inorder.collected-queries')
  * COMMIT. Version 4 checks that itself. Version 3 ignores the answer, and sends its COMMIT as a prepared statement. A pooler may pass
  * that to a session which does not know the statement. The error fails the transaction, the driver's retry is answered with ROLLBACK,
  * and `sql.begin` resolves. So our last check finds the connection, on which the driver's own COMMIT is then sent unprepared.
+ * Neither version reports that a wrapper of `begin` has rolled the work back, so the queries that follow the work are read too.
  * With any other driver of Drizzle, this function does the same as `libraryTransaction`.
  *
  * Our own `commit and chain` before the driver's COMMIT would need no connection, but it was rejected for two reasons:
@@ -37,22 +43,36 @@ const collected = Symbol.for('inorder.collected-queries')
  */
 export async function postgresJsTransaction<Tx extends object, T>(
   begin: Begin<Tx>,
-  parts: LibraryTransaction<Tx, T> & { readonly mayBeNested?: boolean },
+  parts: LibraryTransaction<Tx, T> & { readonly guard: Guard; readonly mayBeNested?: boolean },
 ): Promise<T> {
   const driverOf = parts.driver ?? ((tx: Tx): unknown => tx)
-  /** The queries that follow our last check. It stays undefined unless the driver is version 3. */
+  /** The queries that follow the work and our last check. It stays undefined unless the driver is postgres.js. */
   let later: DriverQuery[] | undefined
+  let latest: DriverQuery | undefined
+  const onQuery = (query: object): void => void (latest = query as DriverQuery)
+  const guard: Guard = (tx, scope) => parts.guard(tx, { ...scope, onQuery })
+
+  /** Version 4 needs no statement for this, so a consumer's transaction still ends with the consumer's own check. */
+  function collectOnLease(): void {
+    const lease = latest?.connection?.lease
+    later = typeof lease?.send === 'function' ? collectUntilEnd(lease, 'send') : undefined
+  }
 
   async function check(tx: Tx): Promise<void> {
     const driver = driverOf(tx)
-    if (!isVersion3(driver)) return parts.check(tx)
-    later = collectUntilEnd(await checkAndFindConnection(driver))
+    if (!isVersion3(driver)) return parts.check(tx).then(collectOnLease)
+    later = collectUntilEnd(await checkAndFindConnection(driver), 'execute')
   }
 
   const isSealed = (tx: Tx): boolean => !isVersion3(driverOf(tx)) && parts.isSealed?.(tx) === true
   let isPostgresJs = false
-  const work = (tx: Tx): Promise<T> => ((isPostgresJs = typeof driverOf(tx) === 'function'), parts.work(tx))
-  const result = await libraryTransaction(begin, { ...parts, work, check, isSealed }).catch((error: unknown) => {
+  async function work(tx: Tx): Promise<T> {
+    isPostgresJs = typeof driverOf(tx) === 'function'
+    const done = await parts.work(tx)
+    if (done === justChecked) collectOnLease()
+    return done
+  }
+  const result = await libraryTransaction(begin, { ...parts, work, guard, check, isSealed }).catch((error: unknown) => {
     throw isPostgresJs ? explainUnknownStatement(error) : error
   })
   if (later === undefined) return result
@@ -89,22 +109,23 @@ const textOf = ({ strings }: DriverQuery): string => strings[0] ?? ''
 const isEnd = (query: DriverQuery): boolean => /^(commit$|rollback$|prepare transaction ')/.test(textOf(query))
 
 /**
- * Returns a list that gets the connection's queries up to the end of its transaction. The wrapper stays on the connection, and changes
+ * Returns a list that gets the queries of a route up to the end of its transaction. The wrapper stays on the route, and changes
  * only the statement that ends a transaction of ours.
  */
-function collectUntilEnd(connection: DriverConnection): DriverQuery[] {
-  if (!(collected in connection)) {
-    const execute = connection.execute.bind(connection)
-    connection.execute = (query) => {
-      connection[collected]?.push(query)
-      if (connection[collected] !== undefined && isEnd(query)) {
-        connection[collected] = undefined
+function collectUntilEnd<Method extends string>(route: QueryRoute<Method>, method: Method): DriverQuery[] {
+  if (!Object.hasOwn(route, collected)) {
+    const send = route[method].bind(route)
+    const collect = (query: DriverQuery): unknown => {
+      route[collected]?.push(query)
+      if (route[collected] !== undefined && isEnd(query)) {
+        route[collected] = undefined
         query.options = { ...query.options, prepare: false }
       }
-      return execute(query)
+      return send(query)
     }
+    Object.assign(route, { [method]: collect })
   }
-  return (connection[collected] = [])
+  return (route[collected] = [])
 }
 
 function unseenCommit(): OutboxError {

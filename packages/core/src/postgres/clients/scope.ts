@@ -21,6 +21,8 @@ export interface Scope {
   readonly failed?: (() => AbortSignal) | undefined
   /** Gets the errors of statements, except those in a savepoint. Only drivers other than pg must call it. */
   readonly onError?: ((error: unknown) => void) | undefined
+  /** Gets each query of postgres.js before it is sent, because only a query shows the connection of its transaction. */
+  readonly onQuery?: ((query: object) => void) | undefined
 }
 
 export type Guard = <Tx extends object>(tx: Tx, scope: Scope) => Tx

@@ -2,9 +2,9 @@ import { sql } from 'drizzle-orm'
 import { drizzle, type NodePgDatabase } from 'drizzle-orm/node-postgres'
 import { bigint, pgTable } from 'drizzle-orm/pg-core'
 import { drizzle as drizzleJs, type PostgresJsDatabase } from 'drizzle-orm/postgres-js'
-import postgres from 'postgres'
+import type Postgres from 'postgres'
 import { fromDrizzle, fromPostgresJs } from '../../../src/index.ts'
-import { type Library, patientPool } from './library.ts'
+import { type Library, type OpenLibrary, patientPool } from './library.ts'
 
 export const orders = pgTable('orders', { id: bigint({ mode: 'number' }).primaryKey() })
 
@@ -31,13 +31,15 @@ export function drizzleOnPg(url: string, max: number): Promise<Library> {
   return Promise.resolve({ ...usual(db as unknown as Db), client: fromDrizzle(db), close: () => pool.end() })
 }
 
-export function drizzleOnPostgresJs(url: string, max: number): Promise<Library> {
-  const client = postgres(url, { max, onnotice: () => undefined })
-  const db = drizzleJs(client)
-  return Promise.resolve({
-    ...usual(db),
-    client: fromDrizzle(db, fromPostgresJs(client, postgres)),
-    alone: fromDrizzle(db),
-    close: () => client.end({ timeout: 1 }),
-  })
-}
+export const drizzleOnPostgresJs =
+  (postgres: typeof Postgres): OpenLibrary =>
+  (url, max) => {
+    const client = postgres(url, { max, onnotice: () => undefined })
+    const db = drizzleJs(client)
+    return Promise.resolve({
+      ...usual(db),
+      client: fromDrizzle(db, fromPostgresJs(client, postgres)),
+      alone: fromDrizzle(db),
+      close: () => client.end({ timeout: 1 }),
+    })
+  }

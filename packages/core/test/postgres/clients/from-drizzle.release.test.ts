@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { fromDrizzle } from '../../../src/index.ts'
 import { clientPromises } from './client-promises.ts'
 import { drizzleOnPg, drizzleOnPostgresJs, lazyInsert, type orders, savepoints } from './drizzle-libraries.ts'
+import { postgresJsMajors } from './postgres-js-library.ts'
 import { consume, openShop, patientPool } from './library.ts'
 
 clientPromises('Drizzle on pg', { sessions: 'own', savepoints, lazyInsert }, drizzleOnPg)
@@ -50,4 +51,5 @@ it('Drizzle: a relational query ends with its transaction', async () => {
   await expect(query.orders.findMany()).rejects.toMatchObject({ cause: { code: 'NOT_IN_TRANSACTION' } })
 })
 
-clientPromises('Drizzle on postgres.js', { sessions: 'lent', savepoints, lazyInsert }, drizzleOnPostgresJs)
+for (const [name, postgres] of postgresJsMajors)
+  clientPromises(`Drizzle on ${name}`, { sessions: 'lent', savepoints, lazyInsert }, drizzleOnPostgresJs(postgres))

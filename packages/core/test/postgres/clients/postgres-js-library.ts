@@ -1,6 +1,15 @@
-import type Postgres from 'postgres'
+import Postgres from 'postgres'
+import older from 'postgres-3'
 import { fromPostgresJs } from '../../../src/index.ts'
 import type { OpenLibrary } from './library.ts'
+
+export const postgres3 = older as unknown as typeof Postgres
+
+/** The majors of postgres.js that we support, with their names. */
+export const postgresJsMajors = [
+  ['postgres.js 3', postgres3],
+  ['postgres.js 4', Postgres],
+] as const
 
 export const inside = (tx: unknown): Postgres.TransactionSql => tx as Postgres.TransactionSql
 

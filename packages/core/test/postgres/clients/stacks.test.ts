@@ -2,9 +2,10 @@ import { available } from '@inorder/harness'
 import type { NodePgDatabase } from 'drizzle-orm/node-postgres'
 import postgres from 'postgres'
 import { describe, expect, it } from 'vitest'
+import { justChecked } from '../../../src/postgres/clients/library-transaction.ts'
 import { drizzleOnPg, drizzleOnPostgresJs } from './drizzle-libraries.ts'
 import { event, type OpenLibrary, openShop } from './library.ts'
-import { postgresJsLibrary } from './postgres-js-library.ts'
+import { inside, postgres3, postgresJsLibrary, postgresJsMajors } from './postgres-js-library.ts'
 import { stackPromise, startForgetfulPooler } from './stack-promises.ts'
 
 // These rows of the table of stacks have each found a fault. The rows of pg are in from-pg.test.ts, and the release run has all rows.
@@ -23,10 +24,10 @@ const wrapperOf = (db: unknown): Pick<NodePgDatabase, 'execute' | 'transaction'>
   transaction: (work) => (db as NodePgDatabase).transaction(work),
 })
 
-const postgresJs3 = postgresJsLibrary(postgres)
-
-stackPromise('postgres.js 3', 'behind PgBouncer with four server connections', postgresJs3)
-stackPromise('Drizzle on postgres.js', 'behind PgBouncer with four server connections', drizzleOnPostgresJs)
+for (const [name, major] of postgresJsMajors) {
+  stackPromise(name, 'behind PgBouncer with four server connections', postgresJsLibrary(major))
+  stackPromise(`Drizzle on ${name}`, 'behind PgBouncer with four server connections', drizzleOnPostgresJs(major))
+}
 stackPromise('Drizzle on pg', 'behind Pgpool-II with a lagging standby', drizzleOnPg)
 stackPromise('Drizzle with a wrapper on its session', 'on a direct connection', withWrappedSession)
 
@@ -46,7 +47,7 @@ describe.skipIf(!available('pgbouncer'))('a writer', () => {
   }
 
   it('on postgres.js 3 commits through a pooler whose next session does not know its statements', async () => {
-    await using shop = await behindPooler(postgresJs3)
+    await using shop = await behindPooler(postgresJsLibrary(postgres3))
     for (let round = 0; round < 8; round++) {
       const [end] = await Promise.allSettled([shop.outbox.transaction((tx) => shop.outbox.enqueue(tx, event))])
       expect(end).toMatchObject({ status: 'fulfilled' })
@@ -55,7 +56,7 @@ describe.skipIf(!available('pgbouncer'))('a writer', () => {
   })
 
   it('with an object of its own around Drizzle commits through such a pooler too', async () => {
-    await using shop = await behindPooler(drizzleOnPostgresJs)
+    await using shop = await behindPooler(drizzleOnPostgresJs(postgres3))
     for (let round = 0; round < 8; round++)
       await shop.outbox.transaction(wrapperOf(shop.library.db), (tx) => shop.outbox.enqueue(tx, event))
     expect(await shop.take()).toMatchObject({ events: 8 })
@@ -65,7 +66,7 @@ describe.skipIf(!available('pgbouncer'))('a writer', () => {
     [true, /does not exist.*prepare: false/],
     [false, undefined],
   ])('whose own queries have prepare: %s is told the cure if one of them fails', async (prepare, refusal) => {
-    await using shop = await behindPooler(postgresJsLibrary(postgres, { prepare }))
+    await using shop = await behindPooler(postgresJsLibrary(postgres3, { prepare }))
     const errors: unknown[] = []
     for (let id = 0; id < 8; id++)
       await shop.outbox
@@ -78,13 +79,16 @@ describe.skipIf(!available('pgbouncer'))('a writer', () => {
   })
 })
 
-it('an object around an open transaction of Drizzle on postgres.js leaves the commit to that transaction', async () => {
-  await using shop = await openShop(drizzleOnPostgresJs)
-  await shop.library.begin(async (outer) => {
-    await shop.outbox.transaction(wrapperOf(outer), (tx) => shop.outbox.enqueue(tx, event))
-  })
-  expect(await shop.take()).toMatchObject({ events: 1 })
-})
+it.each(postgresJsMajors)(
+  'an object around an open transaction of Drizzle on %s leaves the commit to that transaction',
+  async (_, major) => {
+    await using shop = await openShop(drizzleOnPostgresJs(major))
+    await shop.library.begin(async (outer) => {
+      await shop.outbox.transaction(wrapperOf(outer), (tx) => shop.outbox.enqueue(tx, event))
+    })
+    expect(await shop.take()).toMatchObject({ events: 1 })
+  },
+)
 
 it('a user of Drizzle on pg gets no advice about postgres.js', async () => {
   await using shop = await openShop(drizzleOnPg)
@@ -93,9 +97,44 @@ it('a user of Drizzle on pg gets no advice about postgres.js', async () => {
   await expect(ended).rejects.toThrow(/^no such statement$/)
 })
 
+type WorkOnPostgresJs = (tx: unknown) => Promise<unknown>
+
+describe.each([
+  ...postgresJsMajors.map(
+    ([name, major]) =>
+      [
+        `a savepoint of ${name}`,
+        major,
+        (tx: unknown, work: WorkOnPostgresJs) =>
+          inside(tx)
+            .savepoint(async (inner) => (await work(inner), inner`select 1 / 0`))
+            .catch(() => undefined),
+      ] as const,
+  ),
+  [
+    'tx.rollback of postgres.js 4',
+    postgres,
+    (tx: unknown, work: WorkOnPostgresJs) => work(tx).then(() => inside(tx).rollback()),
+  ] as const,
+])('a wrapper of begin that undoes the work with %s', (_, major, undo) => {
+  it.each([
+    ["a writer's call", undefined],
+    ["a consumer's transaction, which sends no further check,", justChecked],
+  ])('makes %s reject', async (__, result) => {
+    await using shop = await openShop(postgresJsLibrary(major))
+    const { client, db, begin } = shop.library
+    const wrapper = { begin: (work: WorkOnPostgresJs) => begin(async (tx) => void (await undo(tx, work))) }
+    const ended = client.transaction(Object.assign(Object.create(db as object) as object, wrapper), (tx) =>
+      shop.outbox.enqueue(tx, event).then(() => result),
+    )
+    await expect(ended).rejects.toThrow('rolled back after it had ended')
+    expect(await shop.take()).toMatchObject({ events: 0 })
+  })
+})
+
 describe.each([
   ['pg', drizzleOnPg],
-  ['postgres.js', drizzleOnPostgresJs],
+  ...postgresJsMajors.map(([name, major]) => [name, drizzleOnPostgresJs(major)] as const),
 ])("a wrapper of Drizzle's transaction on %s that ignores an error", (_, open) => {
   type Tx = Pick<NodePgDatabase, 'transaction' | 'execute'>
   type Work = (tx: Tx) => Promise<unknown>
