@@ -151,11 +151,12 @@ function checks(
   cycle: (path: string) => string,
   report: (problem: string) => void,
 ): FactoryProvider {
-  function useFactory(modules: ModulesContainer, module: ModuleRef): object {
-    refuseCycle(modules, id, token, cycle)
+  function useFactory(module: ModuleRef): object {
+    // Nest would need longer to inject the container than to find the cycle itself, and then advises forwardRef, which does not help.
+    refuseCycle(module.get(ModulesContainer, { strict: false }), id, token, cycle)
     return ifPerRequest(module, token, report)
   }
-  return { provide: id, inject: [ModulesContainer, ModuleRef], useFactory }
+  return { provide: id, inject: [ModuleRef], useFactory }
 }
 
 function outboxCycle(path: string): string {

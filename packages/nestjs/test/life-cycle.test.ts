@@ -171,13 +171,15 @@ test('a service that uses the outbox can handle events', async () => {
 
 const alias = { provide: 'alias', useExisting: 'made' }
 const made = { provide: 'made', inject: [{ token: OrderRows, optional: true }], useFactory: () => ({}) }
+const direct = { provide: 'direct', inject: [InorderOutbox], useFactory: () => ({}) }
 
 test.each([
+  ['direct', 'inject of forRootAsync -> direct -> InorderOutbox'],
   [OrderRows, 'inject of forRootAsync -> OrderRows -> InorderOutbox'],
   [Shop, 'inject of forRootAsync -> Shop -> OrderRows -> InorderOutbox'],
   ['alias', 'inject of forRootAsync -> alias -> made -> OrderRows -> InorderOutbox'],
 ])('an outbox that needs itself is refused with the path: %#', async (token, path) => {
-  const services = moduleOf({ providers: [OrderRows, Shop, alias, made], exports: [token] })
+  const services = moduleOf({ providers: [OrderRows, Shop, alias, made, direct], exports: [token] })
   const shared = moduleOf({ global: true, imports: [services], exports: [services] })
   const inorder = InorderModule.forRootAsync({ inject: [token], useFactory: () => ({}) as never })
   await expect(startApplication([shared, inorder], [])).rejects.toThrow(`${path}. Move the relay`)
