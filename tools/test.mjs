@@ -11,7 +11,8 @@ const { filter, options } = parseCLI(['vitest', 'run', ...given])
 // The parser has already printed the help.
 if (options.help) process.exit(0)
 
-const added = []
+// Vitest looks for its configuration only in the current folder, which may be the folder of a package.
+const added = options.config === undefined ? [`--config=${join(root, 'vitest.config.ts')}`] : []
 if (options.project === undefined) {
   const isQuick = filter.length === 0 && options.testNamePattern === undefined && process.cwd() === root
   added.push('--project=unit', '--project=quick', ...(isQuick ? [] : ['--project=integration']))
