@@ -4,7 +4,7 @@ import { refuseSwallowed } from './guarded-session.ts'
 import { refuseUndone } from './late-failure.ts'
 import { type Begin, justChecked, type LibraryTransaction, libraryTransaction } from './library-transaction.ts'
 import { swallowedFailure } from './refusals.ts'
-import type { Guard } from './scope.ts'
+import type { Scope } from './scope.ts'
 
 /** A query of postgres.js on its way to a connection. */
 interface DriverQuery extends PromiseLike<{ readonly command: string }> {
@@ -43,14 +43,14 @@ const collected = Symbol.for('inorder.collected-queries')
  */
 export async function postgresJsTransaction<Tx extends object, T>(
   begin: Begin<Tx>,
-  parts: LibraryTransaction<Tx, T> & { readonly guard: Guard; readonly mayBeNested?: boolean },
+  parts: LibraryTransaction<Tx, T> & { readonly mayBeNested?: boolean },
 ): Promise<T> {
   const driverOf = parts.driver ?? ((tx: Tx): unknown => tx)
   /** The queries that follow the work and our last check. It stays undefined unless the driver is postgres.js. */
   let later: DriverQuery[] | undefined
   let latest: DriverQuery | undefined
   const onQuery = (query: object): void => void (latest = query as DriverQuery)
-  const guard: Guard = (tx, scope) => parts.guard(tx, { ...scope, onQuery })
+  const guard = (tx: Tx, scope: Scope): Tx => parts.guard?.(tx, { ...scope, onQuery }) ?? tx
 
   /** Version 4 needs no statement for this, so a consumer's transaction still ends with the consumer's own check. */
   function collectOnLease(): void {
