@@ -1,4 +1,4 @@
-import { closeOnSignal, fromPg, readJson } from '@inorder/core'
+import { closeOnSignal, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { redisStreamsReceiver } from '@inorder/relay-redis-streams'
 import pg from 'pg'
@@ -12,7 +12,7 @@ const billing = createConsumer({
   receiver: redisStreamsReceiver({ url: process.env.REDIS_URL ?? 'redis://localhost', stream: 'orders' }),
   handlers: {
     async 'order.placed'(event, { tx }) {
-      const order = readJson(event)
+      const order = event.payload && new TextDecoder().decode(event.payload)
       await tx.query('insert into invoices values ($1, $2)', [event.key, order])
     },
     async 'order.cancelled'(event, { tx }) {

@@ -1,4 +1,4 @@
-import { fromPg, readJson } from '@inorder/core'
+import { fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { kafkaReceiver } from '@inorder/relay-kafka/platformatic'
 import pg from 'pg'
@@ -18,7 +18,7 @@ export const billing = createConsumer({
   },
   handlers: {
     payments: async (event, { tx }) => {
-      const payment = readJson(event)
+      const payment = event.payload && new TextDecoder().decode(event.payload)
       await tx.query('insert into receipts (order_id, payment) values ($1, $2)', [event.key, payment])
     },
   },

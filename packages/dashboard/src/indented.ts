@@ -1,19 +1,12 @@
-const stringOrNumber = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g
-const markedString = /"([sn])((?:[^"\\]|\\.)*)"/g
+const json = JSON as JSON & { rawJSON(text: string): unknown }
 
-/**
- * Indents a JSON text, and returns any other text as it is. JavaScript would round a large id or an exact decimal, so each number passes
- * through `JSON.parse` as a string that begins with n. Real strings begin with s meanwhile.
- */
+/** Indents a JSON text, and returns any other text as it is. Numbers keep their digits, because JavaScript would round a large id or an exact decimal. */
 export function indented(text: string): string {
   try {
-    JSON.parse(text)
-    const marked = text.replace(stringOrNumber, (token) =>
-      token.startsWith('"') ? `"s${token.slice(1)}` : `"n${token}"`,
+    const value: unknown = JSON.parse(text, (_, each: unknown, { source = '' }: { readonly source?: string } = {}) =>
+      typeof each === 'number' ? json.rawJSON(source) : each,
     )
-    return JSON.stringify(JSON.parse(marked), undefined, 2).replace(markedString, (_, mark: string, content: string) =>
-      mark === 'n' ? content : `"${content}"`,
-    )
+    return JSON.stringify(value, undefined, 2)
   } catch {
     return text
   }

@@ -1,0 +1,84 @@
+import { type } from 'arktype'
+import * as fc from 'fast-check'
+import * as v from 'valibot'
+import { expect, it } from 'vitest'
+import { z } from 'zod'
+import { defineEvents, readJson, type StandardSchema } from '../../src/index.ts'
+import { checkEvents, checkPlainEvents } from '../../src/write/check-events.ts'
+
+/** A number rounds the first id. It prints the second id unchanged, although its value is another one. */
+const [rounded, printsUnchanged] = ['1533947986218845197', '1533947986218845200']
+const limits = { maxPayloadBytes: 1000, serialize: undefined }
+const { rawJSON } = JSON as JSON & { rawJSON: (text: string) => unknown }
+
+const eventsWith = (schema: StandardSchema) => defineEvents({ posts: { schema, key: () => null } })
+const decode = async (schema: StandardSchema, json: string): Promise<unknown> =>
+  (await eventsWith(schema).decode({ topic: 'posts', payload: Buffer.from(json) })).payload
+
+it('every id of 64 bits reaches a schema and readJson with all its digits', async () => {
+  const ids = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 64n })
+  const printedIds = ids.map((id) => BigInt(String(Number(id))))
+  const schema = z.object({ text: z.coerce.string(), list: z.array(z.coerce.bigint()) })
+  await fc.assert(
+    fc.asyncProperty(fc.oneof(ids, printedIds), async (id) => {
+      const json = `{"text": ${id},"list":[${id}]}`
+      expect(await decode(schema, json)).toEqual({ text: String(id), list: [id] })
+      expect(String(readJson<{ text: unknown }>({ payload: Buffer.from(json) }).text)).toBe(String(id))
+    }),
+    { seed: 1 },
+  )
+})
+
+it.each<[string, StandardSchema]>([
+  ['zod', z.object({ id: z.coerce.bigint(), 'a/b': z.array(z.number()) })],
+  ['valibot', v.object({ id: v.bigint(), 'a/b': v.array(v.number()) })],
+  ['arktype', type({ id: 'bigint', 'a/b': 'number[]' })],
+])('with %s, a number from JavaScript stays a number beside an exact id', async (_, schema) => {
+  const numbers = [2 ** 60, 1e21, 0.1 + 0.2, Number.MAX_SAFE_INTEGER]
+  expect(await decode(schema, `{"id":${printsUnchanged},"a/b":${JSON.stringify(numbers)}}`)).toEqual({
+    id: BigInt(printsUnchanged),
+    'a/b': numbers,
+  })
+})
+
+it.each<[string, StandardSchema]>([
+  ['names only its first problem', v.config(v.array(v.number()), { abortEarly: true })],
+  ['throws for a BigInt', z.array(z.any().transform((each: number) => each * 1))],
+])('a schema that %s still gets the numbers that JavaScript has written', async (_, schema) => {
+  expect(await decode(schema, JSON.stringify([2 ** 60, 2 ** 61]))).toEqual([2 ** 60, 2 ** 61])
+})
+
+it('a schema that needs a number is told how to read an id that would be rounded', async () => {
+  const schema = z.object({ id: z.number(), other: z.bigint(), name: z.string() })
+  await expect(decode(schema, `{"id":${rounded},"other":${printsUnchanged}}`)).rejects.toMatchObject({
+    problems: [
+      { path: '/payload/id', message: expect.stringMatching(/too large.*coerce\.string.*coerce\.bigint/) as string },
+      { path: '/payload/name', message: expect.not.stringContaining('too large') as string },
+    ],
+  })
+})
+
+it('z.coerce.number() gets the nearest number', async () => {
+  expect(await decode(z.coerce.number(), rounded)).toBe(Number(rounded))
+})
+
+it('readJson leaves texts, fractions and the numbers from JavaScript as they are', () => {
+  const value = [rounded, `id ${rounded}`, 0.1 + 0.2, 2 ** 60, -(2 ** 60), 1e21]
+  expect(readJson({ payload: Buffer.from(JSON.stringify(value)) })).toEqual(value)
+})
+
+it.each([
+  ['a number from JavaScript', 2 ** 60, String(2 ** 60)],
+  ['the result of JSON.rawJSON', rawJSON(rounded), rounded],
+])('enqueue accepts %s in a field without a type', async (_, value, digits) => {
+  const events = eventsWith(z.record(z.string(), z.unknown()))
+  const [event] = await checkEvents([{ topic: 'posts', payload: { value } } as never], limits, events)
+  expect(String(event?.payload)).toBe(`{"value":${digits}}`)
+})
+
+it('enqueue tells a handler that passes a large id on how to keep it', () => {
+  const payload = readJson({ payload: Buffer.from(`{"id":${rounded}}`) })
+  expect(() => checkPlainEvents([{ topic: 'posts', key: null, payload }], limits)).toThrow(
+    'JSON.rawJSON(String(value))',
+  )
+})
