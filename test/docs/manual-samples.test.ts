@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { compileFunction } from 'node:vm'
-import { createOutbox, defineEvents, fromPg } from '@inorder/core'
+import { createOutbox, defineEvents, type EncodedEvent, fromPg } from '@inorder/core'
 import { permanent, retryIn, transient } from '@inorder/core/consumer'
 import { transform } from 'esbuild'
 import { describe, expect, onTestFinished, test } from 'vitest'
@@ -52,6 +52,21 @@ async function shop() {
 }
 
 const [enqueueSql = '', triggerSql = ''] = publish.section('From SQL and other languages').blocks('sql')
+
+test('a field for a Temporal.Instant reaches the handler with its microseconds, from enqueue and from SQL', async () => {
+  const instant = await run<z.ZodType>(publish.section('What a payload can contain').blocks('ts'), { z }, 'instant')
+  const typed = defineEvents({ paid: { schema: z.object({ at: instant }), key: () => '7' } }, { topic: 'orders' })
+  const order = await shop()
+  const outbox = order.open({ events: typed })
+  const at = Temporal.Instant.from('2030-01-02T03:04:05.123456Z')
+  await outbox.transaction((tx) => outbox.enqueue(tx, { type: 'paid', payload: { at } } as never))
+  await order.pool.query(`select outbox.enqueue('orders', '7', jsonb_build_object('at', $1::timestamptz), 'paid')`, [
+    String(at),
+  ])
+  const { rows } = await order.pool.query<EncodedEvent>('select topic, type, payload from outbox.events')
+  const decoded = await Promise.all(rows.map((row) => typed.decode(row)))
+  expect(decoded.map(({ payload }) => (payload.at as Temporal.Instant).equals(at))).toEqual([true, true])
+})
 
 describe('a payment that is sent twice takes effect once', () => {
   test.each(['Enqueue an event', 'Use a transaction that you already have', 'If the request changes an existing row'])(

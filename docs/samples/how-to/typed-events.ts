@@ -95,3 +95,7 @@ const handlers: HandlersFor<typeof client, typeof events> = {
   },
 }
 export const billing = createConsumer({ name: 'billing', client, events, handlers, receiver })
+
+export const instant = z
+  .instanceof(Temporal.Instant)
+  .or(z.iso.datetime({ offset: true }).transform((text) => Temporal.Instant.from(text)))

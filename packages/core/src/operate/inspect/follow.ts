@@ -1,3 +1,4 @@
+import { isoOf, type PointInTime } from '../../contract/point-in-time.ts'
 import { sleep } from '../../kit/waits.ts'
 import {
   fillDefaults,
@@ -35,7 +36,7 @@ export interface FollowOptions extends ReadingOptions {
   /**
    * Set this to a past time to begin with the events that were written, were published or failed since then. Default: now.
    */
-  readonly since?: Date
+  readonly since?: PointInTime
   /**
    * The time between two polls for changes, in milliseconds. Each poll runs three SQL statements. The minimum is 100.
    * Default: 1 second.
@@ -97,7 +98,7 @@ async function* changes(
   options: FollowOptions,
 ): AsyncGenerator<Change, void, undefined> {
   const { signal = new AbortController().signal, intervalMs, since } = fillDefaults(options, followTable)
-  const from = since?.toISOString() ?? null
+  const from = since === undefined ? null : isoOf(since)
   let memory: Memory | undefined
   const onSkipped = listener('onSkipped', options.onSkipped)
   while (!signal.aborted) {
