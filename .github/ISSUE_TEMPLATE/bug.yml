@@ -32,7 +32,7 @@ body:
     id: versions
     attributes:
       label: Versions
-      placeholder: "@inorder/core 0.1.0, @inorder/relay-kafka 0.1.0, kafkajs 2.2.4, Node 22.12"
+      placeholder: "@inorder/core 0.1.0, @inorder/relay-kafka 0.1.0, kafkajs 2.2.4, Node.js 26.15"
     validations:
       required: true
   - type: input

@@ -1,4 +1,4 @@
-import { createDisposal, debeziumVersions, fetchDebezium, startKafka } from '@inorder/harness'
+import { debeziumVersions, fetchDebezium, startKafka } from '@inorder/harness'
 import { type Benchmark, wanted } from './benchmark.ts'
 import { buildPackages, otherCheckout } from './build-packages.ts'
 import { type Contender, contendersWith, contendersWithoutRows } from './debezium/contenders.ts'
@@ -39,8 +39,7 @@ export const debezium: Benchmark = {
     const [environment, broken]: [Record<string, string>, string[]] = [{ ...debeziumVersions }, []]
 
     async function play(contender: Contender, turns: Turns, turn: (shop: Shop) => Promise<Values>): Promise<void> {
-      const open = createDisposal()
-      await using _open = { [Symbol.asyncDispose]: () => open.run() }
+      await using open = new AsyncDisposableStack()
       const shop = await openShop(open, contender, kafka.broker, keys)
       Object.assign(environment, shop.server.environment, { wal_level: 'logical for Debezium and replica for Inorder' })
       turns.set(contender.name, [...(turns.get(contender.name) ?? []), await turn(shop)])

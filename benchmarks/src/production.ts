@@ -1,4 +1,3 @@
-import { createDisposal } from '@inorder/harness'
 import { type Benchmark, type BenchmarkContext, wanted } from './benchmark.ts'
 import { buildPackages, repository } from './build-packages.ts'
 import { rounded } from './figure.ts'
@@ -30,8 +29,8 @@ export const production: Benchmark = {
         wantedAtSize(context.only, `${setup} ${name}`, size),
       )
       if (loads.length === 0) continue
-      const open = createDisposal()
-      const played = await playSetup(open, setup, loads, context, broken).finally(() => open.run())
+      const open = new AsyncDisposableStack()
+      const played = await playSetup(open, setup, loads, context, broken).finally(() => open.disposeAsync())
       all.push(...played.series)
       const times = played.series.flatMap(({ turns }) => turns.map(({ consumer }) => consumer.roundTripMs))
       Object.assign(environment, played.environment, { [`round trip of ${setup}`]: `${rounded(median(times))} ms` })

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
+import { stripTypeScriptTypes } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
@@ -32,6 +33,20 @@ const manifests = files
 test('the repository has files to check', () => {
   expect(sources.length).toBeGreaterThan(30)
   expect(manifests.length).toBeGreaterThan(3)
+})
+
+// The scripts and the examples run from their sources. Vitest has its own parser, so no other quick test would notice such a file.
+test('Node.js can strip the types of every source file that has no decorators', () => {
+  const refused = sources
+    .filter((path) => path.endsWith('.ts'))
+    .flatMap((path) => {
+      try {
+        return (stripTypeScriptTypes(read(path)), [])
+      } catch (error) {
+        return /^\s*@\w+\(/m.test(read(path)) ? [] : `${path}: ${String(error)}`
+      }
+    })
+  expect(refused).toEqual([])
 })
 
 test('SQL appears only in .sql.ts files and migrations', () => {

@@ -1,4 +1,4 @@
-import { createDisposal, type PostgresServer, startProxy, startStandby, until } from '@inorder/harness'
+import { type PostgresServer, startProxy, startStandby, until } from '@inorder/harness'
 import type pg from 'pg'
 import { serverSettings } from './fixture.ts'
 
@@ -24,7 +24,7 @@ export async function startLaggingStandby(primary: PostgresServer, db: pg.Pool):
     if (rowCount === 0) throw new Error('The standby has not become synchronous.')
   }
 
-  const open = createDisposal()
+  const open = new AsyncDisposableStack()
   try {
     const wal = open.use(await startProxy(primary.port))
     open.use(await startStandby(primary, { via: wal.port, settings: serverSettings }))
@@ -41,10 +41,10 @@ export async function startLaggingStandby(primary: PostgresServer, db: pg.Pool):
         await db.query(`select pg_logical_emit_message(true, 'chaos', '')`)
         return Math.round(performance.now() - began)
       },
-      [Symbol.asyncDispose]: () => open.run(),
+      [Symbol.asyncDispose]: () => open.disposeAsync(),
     }
   } catch (error) {
-    await open.run()
+    await open.disposeAsync()
     throw error
   }
 }

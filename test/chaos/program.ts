@@ -28,7 +28,4 @@ export async function runProgram(play: (program: Program) => Promise<boolean>): 
       process.exitCode = 1
     } else say('interrupted; everything was stopped and removed')
   }
-  // Everything was stopped and printed. Without this, Node 20.20 sometimes loops forever in its clean-up of reset
-  // connections: in three of five campaigns behind the pooler.
-  process.exit()
 }

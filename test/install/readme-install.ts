@@ -1,14 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { cp, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { delimiter, dirname, join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import {
   freshDatabase,
   type Program,
   runCommand,
-  type Runtime,
-  runtimeProgram,
   startCommand,
   startRedis,
 } from '@inorder/harness'
@@ -39,8 +37,7 @@ export interface EmptyProject extends AsyncDisposable {
   publish(program: string): Promise<unknown>
 }
 
-/** @param runtime is the Node.js, with its npm, that runs the commands. By default, that is the Node.js of the tests. */
-export async function openEmptyProject(runtime?: Runtime): Promise<EmptyProject> {
+export async function openEmptyProject(): Promise<EmptyProject> {
   const place = await mkdtemp(join(tmpdir(), 'inorder-install-'))
   const [origin, folder] = [join(place, 'origin.git'), join(place, 'my shop')]
   await mkdir(folder)
@@ -50,7 +47,6 @@ export async function openEmptyProject(runtime?: Runtime): Promise<EmptyProject>
     packageManager: string
   }
   const path = (process.env.PATH ?? '').split(delimiter).filter((each) => !each.startsWith(root))
-  if (runtime !== undefined) path.unshift(dirname(await runtimeProgram(runtime)))
   const env = {
     PATH: path.join(delimiter),
     NODE_PATH: undefined,

@@ -56,10 +56,10 @@ test.each(names)('%s has read permission only, unless a job asks for more', (nam
   expect(Object.values(workflow(name).permissions ?? { all: 'write' }).filter((right) => right !== 'read')).toEqual([])
 })
 
-test.each(names)('%s pins each action to a major version, uses no secret, and limits the time of every job', (name) => {
+test.each(names)('%s pins each action to a version, uses no secret, and limits the time of every job', (name) => {
   const actions = stepsOf(name).flatMap(({ uses }) => uses ?? [])
   expect(actions.length).toBeGreaterThan(0)
-  expect(actions.filter((action) => !/^[\w-]+\/[\w-]+@v\d+$/.test(action))).toEqual([])
+  expect(actions.filter((action) => !/^([\w-]+\/[\w-]+@v[\d.]+|\.\/.+)$/.test(action))).toEqual([])
   const secrets = [...read(name).matchAll(/secrets\.(\w+)/g)].map(([, secret]) => secret)
   expect(secrets.filter((secret) => secret !== 'GITHUB_TOKEN')).toEqual([])
   expect(Object.values(workflow(name).jobs).filter((job) => job['timeout-minutes'] === undefined)).toEqual([])
@@ -81,6 +81,11 @@ test.each(names)('%s fetches the released commits for each job that runs all tes
   for (const { steps } of Object.values(workflow(name).jobs))
     if (steps.some(({ run = '' }) => run.startsWith('.ci/run')))
       expect(steps[0]?.with).toMatchObject({ 'fetch-depth': 0 })
+})
+
+test('the newest clients of the brokers are type-checked, so that a new option of a client is noticed', () => {
+  const commands = stepsOf('newest.yml').map(({ run }) => run)
+  expect(commands.slice(commands.indexOf('node tools/install-newest.mjs'))).toContain('npm run typecheck')
 })
 
 test('the only job that can publish runs only after the release run has passed', () => {

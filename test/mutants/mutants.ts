@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises'
 import { constants } from 'node:os'
 import { fileURLToPath } from 'node:url'
-import { available, createDisposal, type Disposal, extractCommit } from '@inorder/harness'
+import { available, extractCommit } from '@inorder/harness'
 import { hasReleasedCores, latestRelease } from '../chaos/released-core.ts'
 import { catalogue } from './catalogue.ts'
 import { faultsOf, judge } from './judge.ts'
@@ -111,7 +111,7 @@ async function choose(): Promise<LocatedMutant[]> {
   return changed
 }
 
-async function run(disposal: Disposal): Promise<void> {
+async function run(disposal: AsyncDisposableStack): Promise<void> {
   const made: Bench[] = []
   for (let number = 0; number < Math.min(options.workers, mutants.length); number++) {
     const copy = disposal.use(await copyWorkingTree(root))
@@ -128,11 +128,11 @@ async function run(disposal: Disposal): Promise<void> {
 }
 
 const mutants = await choose()
-const disposal = createDisposal()
+const disposal = new AsyncDisposableStack()
 try {
   if (options.dryRun) for (const { name, file } of mutants) console.log(`${name}: ${file}`)
   else if (process.exitCode === undefined && available('postgres', { own: true })) await run(disposal)
 } finally {
-  await disposal.run()
+  await disposal.disposeAsync()
 }
 if (isInterrupted()) say('interrupted; the copies were removed')

@@ -1,7 +1,7 @@
 import * as current from '@inorder/core'
 import { type Consumer, createConsumer } from '@inorder/core/consumer'
 import * as currentHandlers from '@inorder/core/handlers'
-import { available, createDisposal, extractReleasedCore, freshDatabase, startRedis } from '@inorder/harness'
+import { available, extractReleasedCore, freshDatabase, startRedis } from '@inorder/harness'
 import { redisStreamsPublisher, redisStreamsReceiver } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 import { expect, it } from 'vitest'
@@ -27,8 +27,7 @@ it.skipIf(!available('redis', { own: true })).each(['producer', 'consumer'])(
   'if the %s is deployed first, and the consumer is then rolled back and forward, all statements end right without a command',
   { timeout: 240_000 },
   async (first) => {
-    const open = createDisposal()
-    await using _open = { [Symbol.asyncDispose]: () => open.run() }
+    await using open = new AsyncDisposableStack()
     const pool = new pg.Pool({ connectionString: await freshDatabase(), max: 60 }).on('error', () => undefined)
     open.defer(() => pool.end())
     const client = fromPg(pool)

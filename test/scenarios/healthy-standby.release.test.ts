@@ -1,6 +1,6 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
-import { createDisposal, startPostgres, startProxy } from '@inorder/harness'
+import { startPostgres, startProxy } from '@inorder/harness'
 import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import pg from 'pg'
 import { expect, it } from 'vitest'
@@ -9,7 +9,7 @@ import { startLaggingStandby } from '../chaos/lagging-standby.ts'
 
 /** Runs a relay and a consumer beside a synchronous standby that confirms each commit after 30 ms. Four procedures commit in batches. */
 async function busyShop() {
-  const open = createDisposal()
+  const open = new AsyncDisposableStack()
   const server = open.use(await startPostgres())
   const network = open.use(await startProxy(server.port))
   function poolAt(port: number): pg.Pool {
@@ -63,7 +63,7 @@ async function busyShop() {
       count(
         `pg_stat_activity where query like 'do $$ begin loop%' and state = 'active' and query_start < now() - interval '${age}'`,
       ),
-    [Symbol.asyncDispose]: () => open.run(),
+    [Symbol.asyncDispose]: () => open.disposeAsync(),
   }
 }
 

@@ -1,13 +1,5 @@
 import { redact } from '@inorder/core/internal/kit'
-import {
-  available,
-  createDisposal,
-  type Disposal,
-  howToInstall,
-  type ServerName,
-  startNats,
-  startPostgres,
-} from '@inorder/harness'
+import { available, howToInstall, type ServerName, startNats, startPostgres } from '@inorder/harness'
 // If the root package depended on this package, turbo would rerun every task after a change to an adapter.
 import { type BrokerName, brokerPlans, startBroker } from '../../test/harness/brokers/src/index.ts'
 
@@ -21,7 +13,7 @@ interface Need {
   readonly title: string
   /** Variables with its address. An example needs the server if it needs the first variable. */
   readonly variables: readonly [string, ...string[]]
-  readonly start: (open: Disposal) => Promise<Variables>
+  readonly start: (open: AsyncDisposableStack) => Promise<Variables>
 }
 
 function broker(name: BrokerName, ...variables: Need['variables']): Need {
@@ -115,7 +107,7 @@ export async function startServers(names: readonly string[], say: (line: string)
   const needed = neededBy(names)
   const missing = needed.flatMap(whatIsMissing)
   if (missing.length > 0) throw new Error(missing.join('\n'))
-  const open = createDisposal()
+  const open = new AsyncDisposableStack()
   const variables: Record<string, string> = {}
   try {
     for (const need of needed) {
@@ -123,8 +115,8 @@ export async function startServers(names: readonly string[], say: (line: string)
       Object.assign(variables, await need.start(open))
     }
   } catch (error) {
-    await open.run()
+    await open.disposeAsync()
     throw error
   }
-  return { variables, [Symbol.asyncDispose]: () => open.run() }
+  return { variables, [Symbol.asyncDispose]: () => open.disposeAsync() }
 }

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { createKafkaTopics, type Disposal } from '@inorder/harness'
+import { createKafkaTopics } from '@inorder/harness'
 import kafkajs from 'kafkajs'
 import type pg from 'pg'
 import { openProcess } from '../ask-process.ts'
@@ -34,7 +34,7 @@ const partitions = 6
 /** After a checkpoint, the first change of each page writes the whole page to the WAL. So no checkpoint may fall into a load. */
 const rareCheckpoints = { max_wal_size: '16GB', checkpoint_timeout: '1h' }
 
-export async function openShop(open: Disposal, contender: Contender, broker: string, keys: number): Promise<Shop> {
+export async function openShop(open: AsyncDisposableStack, contender: Contender, broker: string, keys: number): Promise<Shop> {
   const { name, tool, keepsRows, checkout, walLevel, setupSql } = contender
   const topic = await createTopic(broker)
   const server = open.use(await startBenchmarkServer({ ...rareCheckpoints, wal_level: walLevel }))

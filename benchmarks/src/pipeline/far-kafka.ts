@@ -1,4 +1,4 @@
-import { createDisposal, createKafkaTopics, type Disposal } from '@inorder/harness'
+import { createKafkaTopics } from '@inorder/harness'
 import { type Broker, startBroker } from '@inorder/harness-brokers'
 import kafkajs from 'kafkajs'
 import { type AskedProcess, openProcess } from '../ask-process.ts'
@@ -31,7 +31,7 @@ interface Player {
 export async function measureFarKafka(context: BenchmarkContext): Promise<Omit<BenchmarkResult, 'environment'>> {
   const events = context.rows ?? eventsOfATurn
   const broken: string[] = []
-  const open = createDisposal()
+  const open = new AsyncDisposableStack()
   try {
     const broker = open.use(await startBroker('kafka'))
     const players = await openPlayers(open, broker, context)
@@ -42,11 +42,11 @@ export async function measureFarKafka(context: BenchmarkContext): Promise<Omit<B
     const { table, figures } = sectionOf(title, rowsOf(players))
     return { tables: [table], figures, broken }
   } finally {
-    await open.run()
+    await open.disposeAsync()
   }
 }
 
-async function openPlayers(open: Disposal, broker: Broker, context: BenchmarkContext): Promise<Player[]> {
+async function openPlayers(open: AsyncDisposableStack, broker: Broker, context: BenchmarkContext): Promise<Player[]> {
   const { postgres } = open.use(await startBenchmarkServer(quietServer))
   const kafkaPort = broker.server.port
   const admin = new kafkajs.Kafka({ brokers: [`127.0.0.1:${kafkaPort}`], logLevel: kafkajs.logLevel.NOTHING }).admin()

@@ -1,4 +1,4 @@
-import { createKafkaTopics, type Disposal, startKafka, startRedis } from '@inorder/harness'
+import { createKafkaTopics, startKafka, startRedis } from '@inorder/harness'
 import kafkajs from 'kafkajs'
 import { envelopeOf, fillStream } from '../pipeline/fill-stream.ts'
 import type { Step } from '../pipeline/orders.ts'
@@ -12,7 +12,7 @@ export interface Broker {
   fill(stream: string, lastId: number, payloads: readonly Step[]): Promise<unknown>
 }
 
-export async function openRedis(open: Disposal): Promise<Broker> {
+export async function openRedis(open: AsyncDisposableStack): Promise<Broker> {
   // Large payloads would start a rewrite of the append-only file, which takes CPU time from whichever variant has its turn.
   const config = { appendfsync: 'everysec', 'auto-aof-rewrite-percentage': '0' }
   const redis = open.use(await startRedis({ appendOnly: true, config }))
@@ -23,7 +23,7 @@ export async function openRedis(open: Disposal): Promise<Broker> {
   }
 }
 
-export async function openKafka(open: Disposal): Promise<Broker> {
+export async function openKafka(open: AsyncDisposableStack): Promise<Broker> {
   const brokers = [open.use(await startKafka()).broker]
   const client = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING, retry: { retries: 10 } })
   const [admin, producer] = [

@@ -1,5 +1,4 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Disposal } from '@inorder/harness'
 import type { BenchmarkContext } from '../benchmark.ts'
 import { otherCheckout, repository } from '../build-packages.ts'
 import { rounded } from '../figure.ts'
@@ -48,7 +47,7 @@ const settleMs = 1100
 
 /** Lets the variants take turns under each load. Their order is reversed in every round. */
 export async function playSetup(
-  open: Disposal,
+  open: AsyncDisposableStack,
   setup: Setup,
   loads: readonly (Load & { readonly name: LoadName })[],
   context: BenchmarkContext,

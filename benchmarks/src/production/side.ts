@@ -1,4 +1,4 @@
-import { type Disposal, type PgBouncerServer, startPgBouncer } from '@inorder/harness'
+import { type PgBouncerServer, startPgBouncer } from '@inorder/harness'
 import { openProcess } from '../ask-process.ts'
 import { openServerCost } from '../peers/server-cost.ts'
 import { withoutSources } from '../pipeline/contender.ts'
@@ -43,7 +43,7 @@ from pg_stat_statements(false) join pg_database d on d.oid = dbid where datname 
 
 const ownTablesSql = `from pg_stat_user_tables where relname not in ('orders', 'effects')`
 
-export async function startHost(open: Disposal, setup: Setup): Promise<Host> {
+export async function startHost(open: AsyncDisposableStack, setup: Setup): Promise<Host> {
   const settings = {
     track_commit_timestamp: 'on',
     shared_preload_libraries: 'pg_stat_statements',
@@ -54,7 +54,7 @@ export async function startHost(open: Disposal, setup: Setup): Promise<Host> {
   return { server, pooler }
 }
 
-export async function openSide(open: Disposal, { server, pooler }: Host, orders: Omit<Orders, 'url'>): Promise<Side> {
+export async function openSide(open: AsyncDisposableStack, { server, pooler }: Host, orders: Omit<Orders, 'url'>): Promise<Side> {
   const { role, variant, stream: database } = orders
   const directUrl = await server.postgres.createDatabase(database)
   const observer = open.use(await openClient(directUrl))

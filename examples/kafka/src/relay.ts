@@ -13,7 +13,7 @@ await outbox.migrate()
 const config = { brokers: setting('KAFKA_BROKERS').split(',') }
 const publisher = kafkaPublisher({ config, topics: ['orders'] })
 // A relay connects its publisher by itself. Here the publisher connects before createTopic uses kafkajs, because that
-// turns off a faulty timer of kafkajs, for which Node.js 23 and later print a TimeoutNegativeWarning.
+// turns off a faulty timer of kafkajs, for which Node.js prints a TimeoutNegativeWarning.
 await publisher.connect(AbortSignal.timeout(30_000))
 await createTopic(config, 'orders')
 await outbox.relay({ publisher }).start()

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { createDisposal, startKafka } from '@inorder/harness'
+import { startKafka } from '@inorder/harness'
 import { afterAll, beforeAll, describe, test } from 'vitest'
 import { answerOf } from '../src/failure.ts'
 import * as kafkaJsConfig from '../src/kafkajs/config.ts'
@@ -19,14 +19,14 @@ const clients = {
 const sessionTimeoutMs = 300_000
 const patience = { timeout: 30_000 }
 
-const open = createDisposal()
+const open = new AsyncDisposableStack()
 let broker: string
 let direct: Observer
 beforeAll(async () => {
   broker = open.use(await startKafka()).broker
   direct = open.use(await observe({ brokers: [broker] }))
 }, 240_000)
-afterAll(() => open.run())
+afterAll(() => open.disposeAsync())
 
 describe.each(Object.entries(clients))(
   'a replica over %s whose LeaveGroup is lost with its connection',

@@ -1,6 +1,6 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { type ConsumerHandler, createConsumer } from '@inorder/core/consumer'
-import type { CitusNode, Disposal } from '@inorder/harness'
+import type { CitusNode } from '@inorder/harness'
 import { redisStreamsPublisher, redisStreamsReceiver } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 import { Gate } from './gate.ts'
@@ -26,7 +26,7 @@ export interface ApplicationPlan {
 }
 
 /** Migrates, and starts two relays and two replicas of a consumer. Each has its own pool. */
-export async function startApplication(plan: ApplicationPlan, coordinator: CitusNode, url: string, disposal: Disposal) {
+export async function startApplication(plan: ApplicationPlan, coordinator: CitusNode, url: string, disposal: AsyncDisposableStack) {
   const mode = modes[plan.seed % modes.length]
   const gate = new Gate()
   let turn = 0

@@ -1,4 +1,4 @@
-import { createDisposal, createRandom, deal, startCitus, startRedis } from '@inorder/harness'
+import { createRandom, deal, startCitus, startRedis } from '@inorder/harness'
 import { countEach } from '../judge.ts'
 import type { Program } from '../program.ts'
 import { createSteps } from '../steps.ts'
@@ -19,8 +19,7 @@ export interface CitusPlan extends ApplicationPlan {
 export async function runCitus(plan: CitusPlan, program: Program) {
   await using redis = await startRedis()
   await using citus = await startCitus()
-  const disposal = createDisposal()
-  await using _application = { [Symbol.asyncDispose]: () => disposal.run() }
+  await using disposal = new AsyncDisposableStack()
   const { coordinator, workers } = citus
   await recoverQuickly(coordinator)
   await createTables(coordinator)
@@ -58,7 +57,7 @@ export async function runCitus(plan: CitusPlan, program: Program) {
   await noting(injectAll())
   await writers.stop()
   await noting(until('handled', () => countUnfinished(coordinator)).then(recovery))
-  await disposal.run()
+  await disposal.disposeAsync()
   return {
     evidence: await readEvidence(coordinator),
     unexpected,

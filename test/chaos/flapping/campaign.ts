@@ -1,4 +1,4 @@
-import { createDisposal, type Disposal, startProxy, until } from '@inorder/harness'
+import { startProxy, until } from '@inorder/harness'
 import type { CampaignAddress, CampaignBroker } from '../broker.ts'
 import type { Arrival } from '../duplicates.ts'
 import { readEventStates } from '../event-states.ts'
@@ -62,8 +62,7 @@ async function observe(
   const { broker, db, faults, say } = fixture
   const { address, network } = broker
   if (address === undefined || network === undefined) throw new Error('This broker is not behind a proxy.')
-  const open = createDisposal()
-  await using _open = { [Symbol.asyncDispose]: () => open.run() }
+  await using open = new AsyncDisposableStack()
   await broker.real?.create([plainDestination])
   const proxy = side === 'relay' ? network.proxy : open.use(await startProxy(network.port))
   const outageSwitch = open.use(await installSwitch(outage, proxy, network.port))
@@ -117,7 +116,7 @@ function hasAll(deliveries: readonly Delivery[], ids: readonly string[]): boolea
 }
 
 /** Not every broker records when a message has arrived. So each side has delivered an event once it knows that the broker has it. */
-async function besideRelay(open: Disposal, fixture: Fixture, address: CampaignAddress, port: number): Promise<Sides> {
+async function besideRelay(open: AsyncDisposableStack, fixture: Fixture, address: CampaignAddress, port: number): Promise<Sides> {
   const byPlainCode: Delivery[] = []
   const sender = open.use(plainClientAt(address, port))
   const note = (eventId: string): void => void byPlainCode.push({ eventId, at: wallTime() })
@@ -133,7 +132,7 @@ async function besideRelay(open: Disposal, fixture: Fixture, address: CampaignAd
 
 /** The relay and the plain loop have a way to the broker that always works. */
 async function besideConsumer(
-  open: Disposal,
+  open: AsyncDisposableStack,
   fixture: Fixture,
   address: CampaignAddress,
   port: number,

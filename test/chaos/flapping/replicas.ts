@@ -1,6 +1,5 @@
 import { fromPg, type Receiver } from '@inorder/core'
 import { type ConsumerHandler, createConsumer } from '@inorder/core/consumer'
-import type { Disposal } from '@inorder/harness'
 import { type BrokerAddress, receiverFor } from '@inorder/harness-brokers'
 import { kafkaReceiver } from '@inorder/relay-kafka'
 import pg from 'pg'
@@ -32,7 +31,7 @@ const handle: ConsumerHandler<pg.ClientBase> = ({ eventId, payload, headers }, {
  * that reads their effects. That table has no unique constraint, so nothing hides a doubled effect.
  */
 export async function startReplicas(
-  open: Disposal,
+  open: AsyncDisposableStack,
   {
     databaseUrl,
     address,

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { createDisposal, extractReleasedCore } from '@inorder/harness'
+import { extractReleasedCore } from '@inorder/harness'
 import type { EffectsPlan } from '../effects/campaign.ts'
 import type { EffectsEvidence } from '../effects/judge.ts'
 import { consumerName, createTables, readEffects } from '../effects/tables.ts'
@@ -58,8 +58,7 @@ const longestWaitSql = `select ceil(extract(epoch from max(pg_xact_commit_timest
 export async function runSickness(plan: SicknessPlan, { say, signal }: Program): Promise<SicknessRun> {
   const route = plan.pooled ? 'pooler' : 'direct'
   await using fixture = await openFixture({ ...defaultFixture, ...mix, broker: plan.broker, route }, plan.seed, say)
-  const open = createDisposal()
-  await using _open = { [Symbol.asyncDispose]: () => open.run() }
+  await using open = new AsyncDisposableStack()
   const { db, writers } = fixture
   const { until, noting, unexpected } = createSteps(plan.standstillMs, { say, signal })
   const ask = async (text: string, ...values: number[]): Promise<number> =>

@@ -1,4 +1,4 @@
-import { type Child, type Disposal, type ReleasedCore, startChild, startProxy, type TcpProxy } from '@inorder/harness'
+import { type Child, type ReleasedCore, startChild, startProxy, type TcpProxy } from '@inorder/harness'
 import type { BrokerAddress } from '@inorder/harness-brokers'
 import { bundle } from '../bundle.ts'
 import { database, type Fixture } from '../fixture.ts'
@@ -35,7 +35,7 @@ export interface Member extends Child<ToMember> {
 export async function startMember(
   name: string,
   fixture: Fixture,
-  open: Disposal,
+  open: AsyncDisposableStack,
   core?: ReleasedCore,
 ): Promise<Member> {
   const { realBroker, pooler, postgres, say, unexpected } = fixture

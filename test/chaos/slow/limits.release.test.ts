@@ -1,6 +1,6 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
-import { available, createDisposal, startPostgres, startProxy, startRedis } from '@inorder/harness'
+import { available, startPostgres, startProxy, startRedis } from '@inorder/harness'
 import { redisStreamsPublisher, redisStreamsReceiver } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 import { describe, it } from 'vitest'
@@ -18,8 +18,8 @@ describe.skipIf(!available('redis', { own: true }))('just within the limits of t
     'services keep their leases and their broker, and events reach the inbox, while %s and a service is added',
     { timeout: 600_000 },
     async ([, answerMs, commitMs], { expect, onTestFinished }) => {
-      const open = createDisposal()
-      onTestFinished(() => open.run())
+      const open = new AsyncDisposableStack()
+      onTestFinished(() => open.disposeAsync())
       const [postgres, redis] = [open.use(await startPostgres()), open.use(await startRedis())]
       const network = open.use(await startProxy(postgres.port))
       function poolOn(port: number): pg.Pool {

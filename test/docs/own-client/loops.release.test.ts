@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { createDisposal } from '@inorder/harness'
 import { canStartBroker } from '@inorder/harness-brokers'
 import { Redis } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, onTestFailed, onTestFinished, test } from 'vitest'
@@ -110,12 +109,12 @@ await billing.start()`
 
 describe.each(Object.keys(brokers) as BrokerName[])('on %s', { timeout: 240_000 }, (name) => {
   describe.skipIf(!canStartBroker(brokers[name]))('behind a relay with the file of init', () => {
-    const open = createDisposal()
+    const open = new AsyncDisposableStack()
     let shop: Shop
     beforeAll(async () => {
       shop = await openShop(name, open)
     }, 240_000)
-    afterAll(() => open.run())
+    afterAll(() => open.disposeAsync())
 
     test('the loop starts on a new broker, and pays an order that was written before its start', async () => {
       const [id = 0] = newOrders(1)

@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 import type pg from 'pg'
-import { createDisposal } from './disposal.ts'
 import type { OwnServer } from './own-server.ts'
 import { type PostgresOptions, startPrograms, withClient } from './postgres.ts'
 
@@ -48,8 +47,8 @@ export async function startCitus(
   const bin = binFolder()
   if (bin === '') throw new Error(`Citus cannot be started: ${HOW_TO_GET}.`)
   const binaries = { initdb: join(bin, 'initdb'), postgres: join(bin, 'postgres') }
-  const disposal = createDisposal()
-  const stop = (): Promise<void> => disposal.run()
+  const disposal = new AsyncDisposableStack()
+  const stop = (): Promise<void> => disposal.disposeAsync()
 
   async function startNode(own: PostgresOptions['settings']): Promise<CitusNode> {
     const settings = { ...SETTINGS, ...options.settings, ...own }

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { javaClassPath, type JavaLibrary, javaProgram, quickJava } from './java-library.ts'
+import { javaClassPath, type JavaLibrary, quickJava } from './java-library.ts'
+import { javaProgram } from './java-programs.ts'
 import { type OwnServer, startServer } from './own-server.ts'
 
 export const elasticMqLibrary: JavaLibrary = {

@@ -1,5 +1,5 @@
 import { createOutbox, fromPg } from '@inorder/core'
-import { type Disposal, type RedisServer, startPostgres, startRedis, until } from '@inorder/harness'
+import { type RedisServer, startPostgres, startRedis, until } from '@inorder/harness'
 import { redisStreamsReader } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 import { folderWithConfig, type Program, startInorder } from '../../../packages/cli/test/program.ts'
@@ -32,7 +32,7 @@ export interface ShopFixture {
 }
 
 /** Opens a shop without a relay and without tables. `disposal` ends its servers, even if it cannot be opened. */
-export async function openShop(disposal: Disposal): Promise<ShopFixture> {
+export async function openShop(disposal: AsyncDisposableStack): Promise<ShopFixture> {
   const atEnd = (clean: () => void): void => {
     disposal.defer(() => {
       clean()

@@ -61,7 +61,6 @@ describe('the orders system reports in one line why it cannot start, and leaves 
   })
 })
 
-// Only Node.js 23 and later print this warning, and the release run uses Node.js 24.
 test.skipIf(!canStartBroker('kafka'))(
   'the orders system sets up Kafka without a warning about a timer',
   { timeout: 4 * mostMs },

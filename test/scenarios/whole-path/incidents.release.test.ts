@@ -1,4 +1,4 @@
-import { available, createDisposal } from '@inorder/harness'
+import { available } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type Answers, askEverything, metricOf } from './answers.ts'
 import { type Fact, type Incident, incidents } from './incidents.ts'
@@ -104,7 +104,7 @@ describe.skipIf(!available('redis', { own: true })).each(incidents.map((each) =>
   'when %s',
   (_, incident) => {
     const { key = '2', level, headline, why, facts, action } = incident
-    const disposal = createDisposal()
+    const disposal = new AsyncDisposableStack()
     let path: PathFixture
     let cure: Awaited<ReturnType<Incident['cause']>>
     let eventIds: string[]
@@ -115,7 +115,7 @@ describe.skipIf(!available('redis', { own: true })).each(incidents.map((each) =>
       eventIds = await path.order(key)
       await eventually(async () => expect((await path.paste('inorder status')).stdout).toMatch(headline))
     })
-    afterAll(() => disposal.run())
+    afterAll(() => disposal.disposeAsync())
 
     test('all commands, tabs and metrics agree', async () => {
       await path.freshReports()

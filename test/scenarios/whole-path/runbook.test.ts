@@ -1,4 +1,4 @@
-import { available, createDisposal } from '@inorder/harness'
+import { available } from '@inorder/harness'
 import { Redis } from 'ioredis'
 import { expect, onTestFinished, test } from 'vitest'
 import { printedPage, shownOutput } from '../../docs/printed-page.ts'
@@ -68,8 +68,8 @@ const printedIncidents: readonly PrintedIncident[] = [
 test.skipIf(!available('redis', { own: true })).each(printedIncidents)(
   'the incident $heading goes as the manual shows',
   async ({ heading, keys, cause }) => {
-    const disposal = createDisposal()
-    onTestFinished(() => disposal.run())
+    const disposal = new AsyncDisposableStack()
+    onTestFinished(() => disposal.disposeAsync())
     const path = await openPath(disposal, { backoffMinMs: 1, backoffMaxMs: 1 })
     const cure = await cause(path)
 

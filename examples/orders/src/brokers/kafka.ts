@@ -14,7 +14,7 @@ export function kafkaBroker(): Broker {
     publisher: () => kafkaPublisher({ config }),
     receiver: () => kafkaReceiver({ config, topic }),
     async setUp() {
-      // A publisher that connects turns off a faulty timer of kafkajs, for which Node.js 23 and later print a TimeoutNegativeWarning.
+      // A publisher that connects turns off a faulty timer of kafkajs, for which Node.js prints a TimeoutNegativeWarning.
       const publisher = kafkaPublisher({ config })
       await firstUse('KAFKA_BROKERS', publisher.connect(AbortSignal.timeout(30_000))).finally(() => publisher.close())
       const admin = kafka.admin({ retry: { retries: 1 } })

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { available, createDisposal, type Disposal, startPostgres } from '@inorder/harness'
+import { available, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import postgres from 'postgres'
 import { expect, it } from 'vitest'
@@ -12,7 +12,7 @@ import { outboxSql } from '../support/fresh-outbox.ts'
 import { testPublisher } from '../support/test-publisher.ts'
 import { type CountedDatabase, countedDatabase } from './counted-database.ts'
 
-type Start = (database: CountedDatabase, options: RelayOptions, open: Disposal) => Promise<unknown>
+type Start = (database: CountedDatabase, options: RelayOptions, open: AsyncDisposableStack) => Promise<unknown>
 
 interface IdleService {
   /** What the database has before the start. */
@@ -93,8 +93,7 @@ const msOfAMonth = 30 * 86_400_000
 it('an idle service receives few bytes from its database, and still finds an event without a notification', async () => {
   const entries = Object.entries(services).filter(([, { needsPooler }]) => !needsPooler || available('pgbouncer'))
   await using server = await startPostgres({ settings: { max_connections: '200' } })
-  const open = createDisposal()
-  await using _open = { [Symbol.asyncDispose]: () => open.run() }
+  await using open = new AsyncDisposableStack()
   const running = []
   for (const [name, { sql = '', gigabytes, needsPooler, start = startRelay }] of entries) {
     const url = await server.createDatabase()

@@ -1,4 +1,4 @@
-import { type Disposal, startPgpool, startPostgres, startProxy, startStandby } from '@inorder/harness'
+import { startPgpool, startPostgres, startProxy, startStandby } from '@inorder/harness'
 import pg from 'pg'
 
 interface Tables {
@@ -10,7 +10,7 @@ interface Tables {
 
 /** Starts a database behind Pgpool-II. Its standby never catches up, so a test fails if it depends on a read there. */
 export async function startLaggingPgpool(
-  open: Disposal,
+  open: AsyncDisposableStack,
   { onBoth = '', onPrimary = '' }: Tables,
 ): Promise<{ url: string; direct: string }> {
   const primary = open.use(await startPostgres())

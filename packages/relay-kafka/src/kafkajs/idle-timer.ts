@@ -10,7 +10,7 @@ const corrected = Symbol.for('inorder.kafkajs-idle-timer')
 
 /**
  * kafkajs 2.2.4 checks an empty queue of requests forever, with a negative timeout. That wakes the process every millisecond, and
- * Node 23 and later print a TimeoutNegativeWarning. Its clients do not expose their queues, so this changes all of them.
+ * Node.js prints a TimeoutNegativeWarning. Its clients do not expose their queues, so this changes all of them.
  */
 export function stopIdleTimer(): void {
   const { prototype } = untyped as { readonly prototype: RequestQueue }

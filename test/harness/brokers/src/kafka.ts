@@ -1,8 +1,8 @@
-import { createKafkaTopics, type Disposal, startKafka, startKafkaCluster, startProxy } from '@inorder/harness'
+import { createKafkaTopics, startKafka, startKafkaCluster, startProxy } from '@inorder/harness'
 import kafkajs from 'kafkajs'
 import { type BrokerOptions, serverFaults, type StartedBroker } from './broker.ts'
 
-export async function kafka(open: Disposal, { proxied }: BrokerOptions): Promise<StartedBroker> {
+export async function kafka(open: AsyncDisposableStack, { proxied }: BrokerOptions): Promise<StartedBroker> {
   // Clients connect to the address that the broker advertises, so the proxy needs its port before the broker starts.
   const proxy = proxied ? open.use(await startProxy(1)) : undefined
   const server = open.use(await startKafka(proxy && { advertisedPort: proxy.port }))
@@ -10,7 +10,7 @@ export async function kafka(open: Disposal, { proxied }: BrokerOptions): Promise
   return { ...accessTo([`127.0.0.1:${(proxy ?? server).port}`]), server, proxy, faults: serverFaults(server) }
 }
 
-export async function kafkaCluster(open: Disposal): Promise<StartedBroker> {
+export async function kafkaCluster(open: AsyncDisposableStack): Promise<StartedBroker> {
   const nodes = (await startKafkaCluster(3)).map((node) => open.use(node))
   const [server] = nodes
   if (server === undefined) throw new Error('The Kafka cluster has no node.')

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto'
-import { type Disposal, type RabbitMqServer, startProxy, startRabbitMq } from '@inorder/harness'
+import { type RabbitMqServer, startProxy, startRabbitMq } from '@inorder/harness'
 import { type ConfirmChannel, connect } from 'amqplib'
 import { type BrokerOptions, type ServerFault, serverFaults, type StartedBroker } from './broker.ts'
 
 /** Starts one node with classic queues, because RabbitMQ 3.10 elects no leader for a quorum queue whose only node was killed. */
 export async function rabbitMq(
-  open: Disposal,
+  open: AsyncDisposableStack,
   options: BrokerOptions,
 ): Promise<StartedBroker & { server: RabbitMqServer }> {
   const { proxied, durable = true, rabbitMqSettings: settings = {} } = options
@@ -41,7 +41,7 @@ export async function rabbitMq(
 }
 
 /** Starts one node on which the receivers create their own queues. With quorum queues, it restarts cleanly and is never killed. */
-export function rabbitMqForReceivers(queueType: 'classic' | 'quorum'): (open: Disposal) => Promise<StartedBroker> {
+export function rabbitMqForReceivers(queueType: 'classic' | 'quorum'): (open: AsyncDisposableStack) => Promise<StartedBroker> {
   return async (open) => {
     const broker = await rabbitMq(open, {})
     const restarted: ServerFault = (meanwhile) => meanwhile().then(() => broker.server.restart())

@@ -1,10 +1,10 @@
-import { type Disposal, startProxy, startRedis } from '@inorder/harness'
+import { startProxy, startRedis } from '@inorder/harness'
 import { Redis } from 'ioredis'
 import { type BrokerOptions, serverFaults, type StartedBroker } from './broker.ts'
 
 type Command = [name: string, ...args: string[]]
 
-export async function redis(open: Disposal, { proxied, durable = true }: BrokerOptions): Promise<StartedBroker> {
+export async function redis(open: AsyncDisposableStack, { proxied, durable = true }: BrokerOptions): Promise<StartedBroker> {
   // The user is a setting of the server, so it exists again after a restart.
   const user = ['relay', 'on', '>secret', '~*', '&*', '+@all']
   const server = open.use(await startRedis({ ...(durable && { appendOnly: true }), user }))

@@ -1,15 +1,15 @@
 import { randomUUID } from 'node:crypto'
 import { SQS } from '@aws-sdk/client-sqs'
-import { type Disposal, type OwnServer, startElasticMq, startFauxqs, startProxy } from '@inorder/harness'
+import { type OwnServer, startElasticMq, startFauxqs, startProxy } from '@inorder/harness'
 import { anybody } from './address.ts'
 import { type BrokerOptions, serverFaults, type StartedBroker } from './broker.ts'
 
-export async function elasticMq(open: Disposal, options: BrokerOptions): Promise<StartedBroker> {
+export async function elasticMq(open: AsyncDisposableStack, options: BrokerOptions): Promise<StartedBroker> {
   return emulated(open.use(await startElasticMq()), open, options)
 }
 
 /** Unlike ElasticMQ, fauxqs also emulates SNS. */
-export async function fauxqs(open: Disposal, options: BrokerOptions): Promise<StartedBroker> {
+export async function fauxqs(open: AsyncDisposableStack, options: BrokerOptions): Promise<StartedBroker> {
   const server = open.use(await startFauxqs())
   const broker = await emulated(server, open, options)
   return {
@@ -20,7 +20,7 @@ export async function fauxqs(open: Disposal, options: BrokerOptions): Promise<St
 
 async function emulated(
   server: OwnServer & { readonly endpoint: string },
-  open: Disposal,
+  open: AsyncDisposableStack,
   { proxied }: BrokerOptions,
 ): Promise<StartedBroker> {
   const proxy = proxied ? open.use(await startProxy(server.port)) : undefined

@@ -1,4 +1,4 @@
-import { available, createDisposal, type Disposal, type ServerName } from '@inorder/harness'
+import { available, type ServerName } from '@inorder/harness'
 import { publisherFor, readerFor, receiverFor } from './address.ts'
 import { type Broker, type BrokerOptions, serverFaults, type StartedBroker } from './broker.ts'
 
@@ -7,7 +7,7 @@ interface BrokerPlan {
   /** The servers that must be installed. */
   readonly needs: readonly ServerName[]
   /** Loads the function that starts the broker. Loading all four clients takes seconds on a busy machine. */
-  load(): Promise<(open: Disposal, options: BrokerOptions) => Promise<StartedBroker>>
+  load(): Promise<(open: AsyncDisposableStack, options: BrokerOptions) => Promise<StartedBroker>>
 }
 
 export const brokerPlans = {
@@ -46,7 +46,7 @@ export function canStartBroker(name: BrokerName): boolean {
  */
 export async function startBroker(name: BrokerName, options: BrokerOptions = {}): Promise<Broker> {
   const plan: BrokerPlan = brokerPlans[name]
-  const open = createDisposal()
+  const open = new AsyncDisposableStack()
   try {
     const started = await (await plan.load())(open, options)
     if (options.destinations !== undefined) await started.create(options.destinations)
@@ -58,10 +58,10 @@ export async function startBroker(name: BrokerName, options: BrokerOptions = {})
       publisher: (settings) => publisherFor(address, settings),
       receiver: (destinations) => receiverFor(address, destinations),
       reader: (destinations) => readerFor(address, destinations),
-      [Symbol.asyncDispose]: () => open.run(),
+      [Symbol.asyncDispose]: () => open.disposeAsync(),
     }
   } catch (error) {
-    await open.run()
+    await open.disposeAsync()
     throw error
   }
 }

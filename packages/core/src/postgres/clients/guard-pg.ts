@@ -64,7 +64,7 @@ function refuse(request: PgRequest, callback: Callback | undefined, { calls }: S
   // A stream would wait for the server, which it never reached.
   Object.assign(request, { handleError: noop, _destroy: (cause: unknown, done: Callback) => done(cause) })
   if (request.writableEnded === undefined) return request.destroy(error)
-  // The `pipeline` of Node 24 replaces the error of a destination that is already destroyed.
+  // The `pipeline` of Node.js replaces the error of a destination that is already destroyed.
   process.nextTick(() => request.destroy?.(error))
   return request
 }

@@ -1,13 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { inspect } from 'node:util'
-import {
-  available,
-  createDisposal,
-  type Disposal,
-  freshDatabase,
-  type ServerName,
-  startPgBouncer,
-} from '@inorder/harness'
+import { available, freshDatabase, type ServerName, startPgBouncer } from '@inorder/harness'
 import { expect, it } from 'vitest'
 import { createConsumer } from '../../../src/entries/consumer.ts'
 import { createInbox, createOutbox, readJson } from '../../../src/index.ts'
@@ -33,7 +26,7 @@ interface Stack {
   /** The option `listen` of the relay and the consumer, if `hosting.md` asks for it. */
   readonly listen?: false
   /** Creates the tables, and returns the URL for the application and the direct URL for the judge. */
-  start(open: Disposal): Promise<{ url: string; direct: string }>
+  start(open: AsyncDisposableStack): Promise<{ url: string; direct: string }>
 }
 
 function withPort(direct: string, port: number): { url: string; direct: string } {
@@ -90,8 +83,7 @@ export function stackPromise(name: string, stackName: StackName, openLibrary: Op
   it.skipIf(stack.needs !== undefined && !available(stack.needs))(
     `${name} ${stackName}: every resolved call has committed, and each effect happens once and in order`,
     async () => {
-      const open = createDisposal()
-      await using _open = { [Symbol.asyncDispose]: () => open.run() }
+      await using open = new AsyncDisposableStack()
       const { url, direct } = await stack.start(open)
       const judge = patientPool(direct, 1)
       open.defer(() => judge.end())

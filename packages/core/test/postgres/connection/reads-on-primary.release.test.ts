@@ -1,4 +1,4 @@
-import { available, createDisposal } from '@inorder/harness'
+import { available } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { countBacklogStatement, memberIdsStatement } from '../../../src/consumer/receive/inbox-state.sql.ts'
@@ -16,7 +16,7 @@ import { startLaggingPgpool } from '../../support/lagging-pgpool.ts'
 const names = namesOf('inbox_billing')
 
 describe.skipIf(!available('pgpool'))('behind Pgpool-II, with a standby that has not received the tables', () => {
-  const open = createDisposal()
+  const open = new AsyncDisposableStack()
   let pool: pg.Pool
 
   beforeAll(async () => {
@@ -24,7 +24,7 @@ describe.skipIf(!available('pgpool'))('behind Pgpool-II, with a standby that has
     pool = new pg.Pool({ connectionString: url })
     open.defer(() => pool.end())
   })
-  afterAll(() => open.run())
+  afterAll(() => open.disposeAsync())
 
   it('an ordinary read fails, because it reaches the standby', async () => {
     await expect(pool.query(`select id from ${names.table('events')}`)).rejects.toThrow('does not exist')
