@@ -7,8 +7,8 @@ export interface Program {
   readonly signal: AbortSignal
 }
 
-/** Runs campaigns and ends the process. `play` resolves with whether every promise was kept. */
-export async function runProgram(play: (program: Program) => Promise<boolean>): Promise<never> {
+/** Runs campaigns and sets the exit code. `play` resolves with whether every promise was kept. */
+export async function runProgram(play: (program: Program) => Promise<boolean>): Promise<void> {
   const interrupted = new AbortController()
   for (const name of ['SIGINT', 'SIGTERM'] as const) {
     process.once(name, () => {

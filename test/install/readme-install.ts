@@ -3,13 +3,7 @@ import { cp, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import {
-  freshDatabase,
-  type Program,
-  runCommand,
-  startCommand,
-  startRedis,
-} from '@inorder/harness'
+import { freshDatabase, type Program, runCommand, startCommand, startRedis } from '@inorder/harness'
 import { ownFiles } from '../../tools/text-checks.mjs'
 import { commitAll } from './commit-all.ts'
 

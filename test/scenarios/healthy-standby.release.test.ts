@@ -42,7 +42,9 @@ async function busyShop() {
     const session = new pg.Client(server.url()).on('error', () => undefined)
     await session.connect()
     const [{ pid } = { pid: 0 }] = (await session.query<{ pid: number }>('select pg_backend_pid() pid')).rows
-    open.defer(() => pool.query('select pg_terminate_backend($1)', [pid]))
+    open.defer(async () => {
+      await pool.query('select pg_terminate_backend($1)', [pid])
+    })
     for (const statement of statements.slice(0, -1)) await session.query(statement)
     session.query(statements.at(-1) ?? '').catch(() => undefined)
     return pid

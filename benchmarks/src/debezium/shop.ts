@@ -34,7 +34,12 @@ const partitions = 6
 /** After a checkpoint, the first change of each page writes the whole page to the WAL. So no checkpoint may fall into a load. */
 const rareCheckpoints = { max_wal_size: '16GB', checkpoint_timeout: '1h' }
 
-export async function openShop(open: AsyncDisposableStack, contender: Contender, broker: string, keys: number): Promise<Shop> {
+export async function openShop(
+  open: AsyncDisposableStack,
+  contender: Contender,
+  broker: string,
+  keys: number,
+): Promise<Shop> {
   const { name, tool, keepsRows, checkout, walLevel, setupSql } = contender
   const topic = await createTopic(broker)
   const server = open.use(await startBenchmarkServer({ ...rareCheckpoints, wal_level: walLevel }))

@@ -54,7 +54,11 @@ export async function startHost(open: AsyncDisposableStack, setup: Setup): Promi
   return { server, pooler }
 }
 
-export async function openSide(open: AsyncDisposableStack, { server, pooler }: Host, orders: Omit<Orders, 'url'>): Promise<Side> {
+export async function openSide(
+  open: AsyncDisposableStack,
+  { server, pooler }: Host,
+  orders: Omit<Orders, 'url'>,
+): Promise<Side> {
   const { role, variant, stream: database } = orders
   const directUrl = await server.postgres.createDatabase(database)
   const observer = open.use(await openClient(directUrl))

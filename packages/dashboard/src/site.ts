@@ -54,9 +54,7 @@ export function createSite(options: DashboardOptions): Site {
 
   /** Places on the same pool share one kept connection. */
   function shared(given = options.client): SqlConnector {
-    const client = clients.get(given) ?? keepConnection(given)
-    clients.set(given, client)
-    return client
+    return clients.getOrInsertComputed(given, () => keepConnection(given))
   }
 
   function pathOf(schema: string): readonly OpenPlace[] {

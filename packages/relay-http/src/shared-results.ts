@@ -22,9 +22,7 @@ export function createShared<Result>(keepMs: (result: Result) => number = () => 
   }
 
   function share(name: string, work: () => Promise<Result>): Promise<Result> {
-    const result = results.get(name) ?? run(name, work())
-    results.set(name, result)
-    return result
+    return results.getOrInsertComputed(name, () => run(name, work()))
   }
 
   return Object.assign(share, { forget: (name: string) => void results.delete(name) })

@@ -19,8 +19,7 @@ export function createTurns<Result>(most: number): Turns<Result> {
   }
 
   const take: Turns<Result>['take'] = async (name, work, signal) => {
-    const queue = queues.get(name) ?? { submit: queueOf(), users: 0 }
-    queues.set(name, queue)
+    const queue = queues.getOrInsertComputed(name, () => ({ submit: queueOf(), users: 0 }))
     queue.users += 1
     try {
       return await queue.submit(work, signal)

@@ -59,8 +59,7 @@ export function faultList(): FaultList {
 
   function add(kind: FaultKind, times: number, details: FaultDetails): Fault {
     let hits = 0
-    let release = (): void => undefined
-    const ended = new Promise<void>((resolve) => (release = resolve))
+    const { promise: ended, resolve: release } = Promise.withResolvers<void>()
     const fault: ActiveFault = {
       kind,
       match: undefined,

@@ -78,11 +78,9 @@ export function messageLog(): MessageLog {
       times.push(Date.now())
     },
     join(name, destinations, startAt) {
-      const groups = consumers.get(name) ?? new Map<string, Group>()
+      const groups = consumers.getOrInsert(name, new Map())
       const selection = JSON.stringify(destinations?.toSorted() ?? null)
-      const group = groups.get(selection) ?? createGroup(destinations, startAt?.getTime())
-      consumers.set(name, groups.set(selection, group))
-      return group
+      return groups.getOrInsertComputed(selection, () => createGroup(destinations, startAt?.getTime()))
     },
     isReceivedBy(name) {
       const groups = consumers.get(name)

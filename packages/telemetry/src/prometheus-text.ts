@@ -30,9 +30,10 @@ export function createPrometheusText(): PrometheusText {
   let isClosed = false
 
   function metricOf(name: string, options?: MetricOptions): PrometheusMetric {
-    const metric = metrics.get(name) ?? new PrometheusMetric(name, options?.advice?.explicitBucketBoundaries ?? [])
-    metrics.set(name, metric)
-    return metric
+    return metrics.getOrInsertComputed(
+      name,
+      () => new PrometheusMetric(name, options?.advice?.explicitBucketBoundaries ?? []),
+    )
   }
 
   const meter: Partial<Meter> = {

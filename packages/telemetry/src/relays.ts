@@ -34,14 +34,13 @@ export function createRelays(): Relays {
         relays.delete(source)
         return
       }
-      const known = relays.get(source) ?? {
+      const known = relays.getOrInsertComputed(source, () => ({
         outbox,
         isListed: listed !== undefined,
         name: '',
         slots: 0,
         open: new Set(),
-      }
-      relays.set(source, known)
+      }))
       known.name = relay
       if (signal.kind === 'slots') known.slots = signal.owned
       else if (signal.kind === 'lease-lost') known.slots = 0

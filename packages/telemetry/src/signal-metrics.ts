@@ -59,12 +59,5 @@ export function createSignalMetrics(meter: Meter, outbox: string): (signal: Rela
 
 function attributesBy(label: string, outbox: string): (value: string) => Attributes {
   const made = new Map<string, Attributes>()
-  return (value) => {
-    let attributes = made.get(value)
-    if (attributes === undefined) {
-      attributes = { outbox, [label]: value }
-      made.set(value, attributes)
-    }
-    return attributes
-  }
+  return (value) => made.getOrInsertComputed(value, () => ({ outbox, [label]: value }))
 }

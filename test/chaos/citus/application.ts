@@ -26,7 +26,12 @@ export interface ApplicationPlan {
 }
 
 /** Migrates, and starts two relays and two replicas of a consumer. Each has its own pool. */
-export async function startApplication(plan: ApplicationPlan, coordinator: CitusNode, url: string, disposal: AsyncDisposableStack) {
+export async function startApplication(
+  plan: ApplicationPlan,
+  coordinator: CitusNode,
+  url: string,
+  disposal: AsyncDisposableStack,
+) {
   const mode = modes[plan.seed % modes.length]
   const gate = new Gate()
   let turn = 0

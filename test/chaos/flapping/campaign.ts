@@ -116,7 +116,12 @@ function hasAll(deliveries: readonly Delivery[], ids: readonly string[]): boolea
 }
 
 /** Not every broker records when a message has arrived. So each side has delivered an event once it knows that the broker has it. */
-async function besideRelay(open: AsyncDisposableStack, fixture: Fixture, address: CampaignAddress, port: number): Promise<Sides> {
+async function besideRelay(
+  open: AsyncDisposableStack,
+  fixture: Fixture,
+  address: CampaignAddress,
+  port: number,
+): Promise<Sides> {
   const byPlainCode: Delivery[] = []
   const sender = open.use(plainClientAt(address, port))
   const note = (eventId: string): void => void byPlainCode.push({ eventId, at: wallTime() })

@@ -58,7 +58,7 @@ export async function startMember(
     if (news.kind === 'note') say(`${name} ${news.what}`)
     else receivedAt = performance.now()
   })
-  const ended = child.ended.then((how) => unexpected.push(`${name} ended with ${how}`))
+  const ended = child.ended.then((how) => void unexpected.push(`${name} ended with ${how}`))
   open.defer(() => (child.kill(), ended))
   await child.started
   return { ...child, ways, wayOfNewRelay, isReleased: core !== undefined, receivedAt: () => receivedAt }

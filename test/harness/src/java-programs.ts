@@ -2,7 +2,11 @@ import { execFileSync } from 'node:child_process'
 import { programOnPath } from './program-on-path.ts'
 
 const needs = {
-  java: { name: 'Java', oldest: '25', howToGet: 'Get it from https://adoptium.net, or with: micromamba create -p DIR -c conda-forge openjdk=25' },
+  java: {
+    name: 'Java',
+    oldest: '25',
+    howToGet: 'Get it from https://adoptium.net, or with: micromamba create -p DIR -c conda-forge openjdk=25',
+  },
   mvn: { name: 'Maven', oldest: '3.10', howToGet: 'Unpack it from https://maven.apache.org/download.cgi' },
 }
 
@@ -19,7 +23,10 @@ export function versionProblem(program: JavaProgram, output: string): string | u
 
 function problemOf(program: JavaProgram): string | undefined {
   try {
-    return versionProblem(program, execFileSync(program, ['--version'], { encoding: 'utf8', stdio: 'pipe', timeout: 60_000 }))
+    return versionProblem(
+      program,
+      execFileSync(program, ['--version'], { encoding: 'utf8', stdio: 'pipe', timeout: 60_000 }),
+    )
   } catch {
     // The program is missing, or it is Java 8, which does not know that option.
     return versionProblem(program, '')

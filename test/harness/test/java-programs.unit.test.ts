@@ -12,7 +12,11 @@ test.each<[JavaProgram, string]>([
 
 test.each<[JavaProgram, string, RegExp]>([
   ['java', 'openjdk 17.0.16 2025-07-15', /need Java 25 .* has version 17\.0\.16\. .*openjdk=25/],
-  ['mvn', 'Apache Maven 3.9.16\nJava version: 25.0.3', /need Maven 3\.10 .* has version 3\.9\.16\. .*maven\.apache\.org/],
+  [
+    'mvn',
+    'Apache Maven 3.9.16\nJava version: 25.0.3',
+    /need Maven 3\.10 .* has version 3\.9\.16\. .*maven\.apache\.org/,
+  ],
   ['mvn', '', /no such mvn is on the PATH/],
 ])('%s gets the advice for a newer release if it prints %j', (program, output, advice) => {
   expect(versionProblem(program, output)).toMatch(advice)

@@ -45,8 +45,7 @@ export function createRelays({ db, broker, screen, ...orders }: Options): Relays
   const departures: Departure[] = []
   const { signal } = new AbortController()
   let stopping = false
-  let fail: (reason: Error) => void = () => undefined
-  const failed = new Promise<never>((_, reject) => (fail = reject))
+  const { promise: failed, reject: fail } = Promise.withResolvers<never>()
   failed.catch(() => undefined)
 
   async function publish(relay: Running, { call, run }: PublishRequest): Promise<void> {

@@ -65,8 +65,8 @@ export function recordingInbox(): RecordingInbox {
     },
     hold() {
       const ids = new Set<string>()
-      let resolve: (how: HoldEnd) => void
-      held = { ids, ended: new Promise((given) => (resolve = given)) }
+      const { promise: ended, resolve } = Promise.withResolvers<HoldEnd>()
+      held = { ids, ended }
       return {
         ids,
         end(how) {

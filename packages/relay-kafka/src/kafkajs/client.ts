@@ -1,7 +1,6 @@
 import { connect as connectPlain, isIP, Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
 import { syncResult } from '@inorder/core/adapter'
-import { noop } from '@inorder/core/internal/kit'
 import kafkajs, { type ISocketFactory, type ISocketFactoryArgs, type Kafka, type KafkaConfig } from 'kafkajs'
 import { shuffled } from '../session.ts'
 import { inTime, saslOf, sortedConfig } from './config.ts'
@@ -66,8 +65,7 @@ function createSockets(open: ISocketFactory, listed: readonly string[]): Sockets
   /** Until when no connection is opened to a broker. */
   const avoided = new Map<string, number>()
   let refusal: Error | undefined
-  let finish: () => void = noop
-  const ended = new Promise<void>((resolve) => (finish = resolve))
+  const { promise: ended, resolve: finish } = Promise.withResolvers<void>()
   const over = (): void => {
     if (refusal !== undefined && all.size === 0) finish()
   }

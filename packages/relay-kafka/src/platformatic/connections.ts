@@ -33,8 +33,7 @@ export function guardConnections(
   /** Until when no connection is opened to a broker. */
   const avoided = new Map<string, number>()
   let refusal: Error | undefined
-  let finish: () => void = noop
-  const ended = new Promise<void>((resolve) => (finish = resolve))
+  const { promise: ended, resolve: finish } = Promise.withResolvers<void>()
   const over = (): void => {
     if (refusal !== undefined && sockets.size === 0) finish()
   }

@@ -41,7 +41,9 @@ export async function rabbitMq(
 }
 
 /** Starts one node on which the receivers create their own queues. With quorum queues, it restarts cleanly and is never killed. */
-export function rabbitMqForReceivers(queueType: 'classic' | 'quorum'): (open: AsyncDisposableStack) => Promise<StartedBroker> {
+export function rabbitMqForReceivers(
+  queueType: 'classic' | 'quorum',
+): (open: AsyncDisposableStack) => Promise<StartedBroker> {
   return async (open) => {
     const broker = await rabbitMq(open, {})
     const restarted: ServerFault = (meanwhile) => meanwhile().then(() => broker.server.restart())

@@ -4,7 +4,10 @@ import { type BrokerOptions, serverFaults, type StartedBroker } from './broker.t
 
 type Command = [name: string, ...args: string[]]
 
-export async function redis(open: AsyncDisposableStack, { proxied, durable = true }: BrokerOptions): Promise<StartedBroker> {
+export async function redis(
+  open: AsyncDisposableStack,
+  { proxied, durable = true }: BrokerOptions,
+): Promise<StartedBroker> {
   // The user is a setting of the server, so it exists again after a restart.
   const user = ['relay', 'on', '>secret', '~*', '&*', '+@all']
   const server = open.use(await startRedis({ ...(durable && { appendOnly: true }), user }))

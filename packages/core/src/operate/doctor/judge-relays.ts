@@ -30,8 +30,7 @@ export function judgeVersions(relays: readonly RelayFacts[], terms: Vocabulary):
 
 /** Relays of a group take over each other's lanes, so they need the same settings. */
 export function judgeSettings(relays: readonly RelayFacts[], terms: Vocabulary): Found[] {
-  const groups = new Map<string, RelayFacts[]>()
-  for (const relay of aliveOf(relays)) groups.set(relay.group, [...(groups.get(relay.group) ?? []), relay])
+  const groups = Map.groupBy(aliveOf(relays), ({ group }) => group)
   return [...groups].flatMap(([group, members]) => {
     const said = members.filter(({ state }) => state.maxAttempts !== undefined)
     const values = [...new Set(said.map(({ state }) => String(state.maxAttempts ?? 'Infinity')))].sort()

@@ -130,14 +130,12 @@ export class LeftOutInbox {
   }
 
   #patternOf(topic: string): TopicPattern {
-    const pattern = this.#topics.get(topic) ?? {
+    return this.#topics.getOrInsertComputed(topic, () => ({
       hasReceived: false,
       lacksOldest: false,
       gaps: 0,
       gapsByKey: new KeyCounts(),
-    }
-    this.#topics.set(topic, pattern)
-    return pattern
+    }))
   }
 }
 

@@ -97,11 +97,15 @@ export function createOrderProof({ serialized, total }: OrderRules): OrderProof 
   let requeuedLate = 0
 
   function laneOf(name: string, topic: string, key: string | null): Lane {
-    const known = lanes.get(name)
-    if (known !== undefined) return known
-    const lane: Lane = { topic, key, highest: -1n, holder: '', duplicates: 0, gaps: [], outOfOrder: [] }
-    lanes.set(name, lane)
-    return lane
+    return lanes.getOrInsertComputed(name, () => ({
+      topic,
+      key,
+      highest: -1n,
+      holder: '',
+      duplicates: 0,
+      gaps: [],
+      outOfOrder: [],
+    }))
   }
 
   function totals(): ProofTotals {

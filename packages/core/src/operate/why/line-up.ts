@@ -26,9 +26,7 @@ export function lineUp(
   for (const [place, page] of pages.entries())
     for (const row of page?.rows.toReversed() ?? []) {
       const name = JSON.stringify([firstIds.get(row.eventId) ?? row.eventId, row.topic, row.key, row.type])
-      const entry = joined.get(name) ?? { first: row, rows: [] }
-      entry.rows[place] = row
-      joined.set(name, entry)
+      joined.getOrInsert(name, { first: row, rows: [] }).rows[place] = row
     }
   const all = [...joined.values()].map(({ first: { eventId, topic, type, createdAtMs }, rows }) => ({
     eventId,

@@ -104,8 +104,7 @@ export function createLockWaits(client: SqlConnector, pool: Lender, onChange: ()
 
   /** Resolves with whether this statement has the one turn for retries. */
   async function wait(names: Names, statement: Statement, closed: AbortSignal, ms: number): Promise<boolean> {
-    let resolve: () => void
-    const resumed = new Promise<void>((given) => (resolve = given))
+    const { promise: resumed, resolve } = Promise.withResolvers<void>()
     const waiter: Waiter = { names, statement, resume }
     function resume(): void {
       waiters.delete(waiter)

@@ -26,7 +26,7 @@ where l.locktype = 'relation' and l.database = (select oid from pg_database wher
 export function readLockedTables(rows: readonly Row[]): Map<string, TableName[]> {
   const locked = new Map<string, TableName[]>()
   for (const [schema, table] of rows as readonly (readonly [string, TableName])[])
-    locked.set(schema, [...(locked.get(schema) ?? []), table])
+    locked.getOrInsert(schema, []).push(table)
   return locked
 }
 

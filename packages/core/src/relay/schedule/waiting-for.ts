@@ -11,9 +11,7 @@ export function waitingFor(keys: Iterable<Key>): Map<string, WaitingKey[]> {
   for (const key of keys) {
     if (key.route === undefined || key.source.is === 'blocked') continue
     const { destination } = key.route
-    const others = waiting.get(destination)
-    if (others === undefined) waiting.set(destination, [key])
-    else others.push(key)
+    waiting.getOrInsert(destination, []).push(key)
   }
   return waiting
 }

@@ -122,8 +122,13 @@ describe.each([
     ["a consumer's transaction, which sends no further check,", justChecked],
   ])('makes %s reject', async (__, result) => {
     await using shop = await openShop(postgresJsLibrary(major))
-    const { client, db, begin } = shop.library
-    const wrapper = { begin: (work: WorkOnPostgresJs) => begin(async (tx) => void (await undo(tx, work))) }
+    const { client, db } = shop.library
+    const wrapper = {
+      begin: (work: WorkOnPostgresJs) =>
+        shop.library.begin(async (tx) => {
+          await undo(tx, work)
+        }),
+    }
     const ended = client.transaction(Object.assign(Object.create(db as object) as object, wrapper), (tx) =>
       shop.outbox.enqueue(tx, event).then(() => result),
     )
@@ -132,7 +137,7 @@ describe.each([
   })
 })
 
-describe.each([
+describe.each<readonly [string, OpenLibrary]>([
   ['pg', drizzleOnPg],
   ...postgresJsMajors.map(([name, major]) => [name, drizzleOnPostgresJs(major)] as const),
 ])("a wrapper of Drizzle's transaction on %s that ignores an error", (_, open) => {

@@ -37,9 +37,7 @@ export class LateOrder {
 
   constructor(late: readonly WaitingRow[], precedes: Precedes) {
     for (const row of late.toSorted((a, b) => compareIds(a.id, b.id))) {
-      const ofLane = this.#unplaced.get(row.lane)
-      if (ofLane === undefined) this.#unplaced.set(row.lane, [row])
-      else ofLane.push(row)
+      this.#unplaced.getOrInsert(row.lane, []).push(row)
     }
     for (const ofLane of this.#unplaced.values()) ofLane.sort((a, b) => Number(precedes(b, a)) - Number(precedes(a, b)))
   }

@@ -21,12 +21,11 @@ export class Strangers {
   readonly #members = new Map<string, SeenMember>()
 
   see(id: string, aliveAt: number): void {
-    const member = this.#members.get(id) ?? { aliveAt, signsOfLife: 0, kind: 'undecided' }
+    const member = this.#members.getOrInsert(id, { aliveAt, signsOfLife: 0, kind: 'undecided' })
     if (aliveAt > member.aliveAt + sameSignMs) {
       member.aliveAt = aliveAt
       member.signsOfLife += 1
     }
-    this.#members.set(id, member)
   }
 
   /** A member that the inbox has known once stays its own, because a broker keeps a killed replica for longer than the inbox. */
