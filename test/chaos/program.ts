@@ -7,8 +7,8 @@ export interface Program {
   readonly signal: AbortSignal
 }
 
-/** Runs campaigns and sets the exit code. `play` resolves with whether every promise was kept. */
-export async function runProgram(play: (program: Program) => Promise<boolean>): Promise<void> {
+/** Runs campaigns and ends the process. `play` resolves with whether every promise was kept. */
+export async function runProgram(play: (program: Program) => Promise<boolean>): Promise<never> {
   const interrupted = new AbortController()
   for (const name of ['SIGINT', 'SIGTERM'] as const) {
     process.once(name, () => {
@@ -28,4 +28,5 @@ export async function runProgram(play: (program: Program) => Promise<boolean>): 
       process.exitCode = 1
     } else say('interrupted; everything was stopped and removed')
   }
+  process.exit()
 }

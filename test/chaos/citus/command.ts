@@ -26,7 +26,7 @@ const controlFaults = {
 }
 
 /** `npm run campaign -- citus`. Ends the process. */
-export function runCitusCommand(args: readonly string[]): Promise<void> {
+export function runCitusCommand(args: readonly string[]): Promise<never> {
   const { without, timeout, seed, runs, json } = new Command('npm run campaign -- citus')
     .description(
       'Crashes the nodes of a Citus cluster and moves its shards, and judges every change, event and effect.',

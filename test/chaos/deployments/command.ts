@@ -13,7 +13,7 @@ const sizes = {
 } as const
 
 /** `npm run campaign -- deployments`. Ends the process. */
-export function runDeploymentsCommand(args: readonly string[]): Promise<void> {
+export function runDeploymentsCommand(args: readonly string[]): Promise<never> {
   const { short, timeout, seed, json } = new Command('npm run campaign -- deployments')
     .description('Deploys and rolls back versions of a consumer under load, and judges every effect and every skip.')
     .option('--short', 'deploy each version once and roll back once, with two replicas', false)

@@ -28,7 +28,7 @@ interface Options {
 }
 
 /** `npm run campaign -- effects`. Ends the process. */
-export function runEffectsCommand(args: readonly string[]): Promise<void> {
+export function runEffectsCommand(args: readonly string[]): Promise<never> {
   const command = new Command('npm run campaign -- effects')
     .description('Runs writers, relays and consumers as processes, injects faults, and compares commits with effects.')
     .addArgument(new Argument('[broker]', 'the broker (default: each in turn)').choices(brokers))

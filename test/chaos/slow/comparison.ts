@@ -64,7 +64,7 @@ export function playCases<Plan, Case extends Verdict>(
   plans: readonly Plan[],
   play: (plan: Plan, program: Program) => Promise<Case>,
   print: (cases: readonly Case[]) => void,
-): Promise<void> {
+): Promise<never> {
   return runProgram(async (program) => {
     const began = performance.now()
     const cases = await playAll(plans, (plan) => play(plan, program))
