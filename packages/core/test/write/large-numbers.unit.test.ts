@@ -58,6 +58,52 @@ it('a schema that needs a number is told how to read an id that would be rounded
   })
 })
 
+const tolerant: [string, StandardSchema][] = [
+  ['a fallback for the field', z.object({ at: z.number().catch(0) })],
+  ['a fallback of valibot', v.object({ at: v.fallback(v.number(), 0) })],
+  ['a fallback for the object', z.object({ at: z.number() }).catch({ at: 0 })],
+  ['an older version without the field', z.union([z.object({ at: z.number() }), z.object({})])],
+]
+
+it.each<[string, StandardSchema]>([...tolerant, ['undeclared fields', z.looseObject({})]])(
+  'a schema with %s keeps a number that JavaScript has written',
+  async (_, schema) => {
+    const payload = { at: 1736319305123 * 1e6 }
+    expect(await decode(schema, JSON.stringify(payload))).toEqual(payload)
+    expect(await checkEvents([{ topic: 'posts', payload } as never], limits, eventsWith(schema))).toHaveLength(1)
+  },
+)
+
+it.each(tolerant)('a schema with %s refuses an id that it would drop', async (_, schema) => {
+  await expect(decode(schema, `{"at":${rounded}}`)).rejects.toThrow('/payload/at is too large')
+})
+
+it('a schema that turns a number from JavaScript into a BigInt itself gets the number', async () => {
+  expect(await decode(z.number().transform(BigInt), String(2 ** 60))).toBe(2n ** 60n)
+})
+
+it('a schema may leave out a field with a large id', async () => {
+  expect(await decode(z.object({ name: z.string() }), `{"id":${rounded},"name":"a"}`)).toEqual({ name: 'a' })
+})
+
+it('an id stays exact in a union, beside a number from JavaScript, and in a text that the schema makes of it', async () => {
+  const fields = { id: z.coerce.bigint().transform((id) => `post-${id}`), at: z.number() }
+  const schema = z.union([z.object(fields), z.string()])
+  expect(await decode(schema, `{"id":-${printsUnchanged},"at":${2 ** 60}}`)).toEqual({
+    id: `post--${printsUnchanged}`,
+    at: 2 ** 60,
+  })
+})
+
+it('a huge number from JavaScript stays a number after jsonb has written out its zeros', async () => {
+  const json = '[602000000000000000000000,10000000000000000000000]'
+  expect([readJson({ payload: Buffer.from(json) }), await decode(z.array(z.number()), json)]).toEqual([
+    [6.02e23, 1e22],
+    [6.02e23, 1e22],
+  ])
+  expect(await decode(z.array(z.coerce.bigint()), json)).toEqual([602n * 10n ** 21n, 10n ** 22n])
+})
+
 it('z.coerce.number() gets the nearest number', async () => {
   expect(await decode(z.coerce.number(), rounded)).toBe(Number(rounded))
 })
