@@ -77,6 +77,8 @@ export async function postgresJsTransaction<Tx extends object, T>(
   })
   if (later === undefined) return result
   refuseUndone(later.map(textOf))
+  // Version 4 has read the answer to its own COMMIT.
+  if (latest?.connection !== undefined) return result
   const end = later.at(-1)
   if (end === undefined || !isEnd(end)) {
     if (parts.mayBeNested === true) return result
@@ -106,7 +108,7 @@ async function checkAndFindConnection(tx: DriverTransaction): Promise<DriverConn
 }
 
 const textOf = ({ strings }: DriverQuery): string => strings[0] ?? ''
-const isEnd = (query: DriverQuery): boolean => /^(commit$|rollback$|prepare transaction ')/.test(textOf(query))
+const isEnd = (query: DriverQuery): boolean => /^(commit$|rollback$|prepare transaction ')/i.test(textOf(query))
 
 /**
  * Returns a list that gets the queries of a route up to the end of its transaction. The wrapper stays on the route, and changes

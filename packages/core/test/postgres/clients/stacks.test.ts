@@ -99,6 +99,15 @@ it('a user of Drizzle on pg gets no advice about postgres.js', async () => {
 
 type WorkOnPostgresJs = (tx: unknown) => Promise<unknown>
 
+it('on postgres.js 4, a test can turn each transaction into a savepoint of its own transaction', async () => {
+  await using shop = await openShop(postgresJsLibrary(postgres))
+  await shop.library.begin(async (outer) => {
+    const db = { options: {}, begin: (work: WorkOnPostgresJs) => inside(outer).savepoint(work) }
+    await shop.outbox.transaction(db, (tx) => shop.outbox.enqueue(tx, event))
+  })
+  expect(await shop.take()).toMatchObject({ events: 1 })
+})
+
 describe.each([
   ...postgresJsMajors.map(
     ([name, major]) =>
