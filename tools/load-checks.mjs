@@ -5,8 +5,8 @@ import { publicPackages } from './pack-packages.mjs'
 import { root, runTool } from './run-tool.mjs'
 import { entryPoints } from './tarball-rules.mjs'
 
-/** Their client is an ES module only. Node can require that, but Jest cannot. */
-const NOT_FOR_JEST = ['@inorder/relay-kafka/platformatic']
+/** The latest release of their peer is an ES module only. Node.js can require that, but Jest and `module: node16` cannot. */
+const NOT_FOR_JEST = ['@inorder/relay-kafka/platformatic', '@inorder/nestjs']
 
 /**
  * Loads all entry points in each kind of project, and compiles them with the declarations of their imports. Resolves with
@@ -23,16 +23,25 @@ export async function checkLoading(folder) {
   const entries = packages.flatMap(({ manifest }) => entryPoints(manifest))
   const names = entries.map(({ name }) => name)
   for (const file of ['main.mts', 'main.cts']) writeFileSync(join(folder, file), programWith(names))
-  writeFileSync(join(folder, 'jest.mts'), programWith(names.filter((name) => !NOT_FOR_JEST.includes(name))))
+  const forJest = programWith(names.filter((name) => !NOT_FOR_JEST.includes(name)))
+  for (const file of ['jest.mts', 'jest.cts']) writeFileSync(join(folder, file), forJest)
   const faults = []
   for (const external of [clients, [...clients, '@inorder/*']]) {
     faults.push(await start(folder, 'main.mts', 'esm', external))
     faults.push(await start(folder, 'jest.mts', 'cjs', external))
   }
   for (const name of NOT_FOR_JEST) faults.push(await runTool('node', ['-e', `require('${name}')`], { cwd: folder }))
-  const strict = ['--strict', '--target', 'es2022', '--types', 'node', '--module', 'node16']
-  faults.push(await runTool('tsc', ['--ignoreConfig', '--noEmit', ...strict, 'main.mts', 'main.cts'], { cwd: folder }))
+  faults.push(await compile(folder, 'node16', ['jest.mts', 'jest.cts']))
+  // The declarations of @platformatic/kafka 2.20 have errors of their own with the types of Node.js 26.
+  const all = await compile(folder, 'nodenext', ['main.mts', 'main.cts'])
+  const errors = all.match(/^.*error TS.*$/gm) ?? []
+  if (errors.length === 0 || errors.some((line) => !line.includes('/@platformatic/kafka/dist/'))) faults.push(all)
   return faults.join('')
+}
+
+function compile(folder, module, files) {
+  const strict = ['--strict', '--target', 'es2022', '--types', 'node', '--module', module]
+  return runTool('tsc', ['--ignoreConfig', '--noEmit', ...strict, ...files], { cwd: folder })
 }
 
 function programWith(names) {

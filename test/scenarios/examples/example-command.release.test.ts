@@ -22,18 +22,23 @@ describe('npm run example', () => {
     for (const name of exampleNames()) expect(stderr).toContain(name)
   })
 
-  test('names missing programs, and the command that installs them', async () => {
+  test('names missing programs, and says how to get them', async () => {
     program = startProgram('tools/example.ts', ['kafka'], { ...process.env, PATH: '' })
     const { how, stderr } = await program.end
     expect(how).toBe(1)
-    expect(stderr).toMatch(/^Kafka cannot be started without java and mvn on the PATH\. .*\n {2}.* install .*maven\n$/)
+    expect(stderr).toMatch(
+      /^Kafka cannot be started without java and mvn on the PATH: get Java 25 from .* Maven 3\.10 from .*\n$/,
+    )
   })
 
   test("shows Maven's error if Kafka cannot be downloaded", async () => {
     const folder = mkdtempSync(join(tmpdir(), 'inorder-maven-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
-    const failing = '#!/bin/sh\necho "[ERROR] Could not resolve dependencies"\nexit 1\n'
-    for (const name of ['java', 'mvn']) writeFileSync(join(folder, name), failing, { mode: 0o755 })
+    const failing = `#!/bin/sh
+[ "$1" = --version ] && exec echo "Apache Maven 3.10.0"
+echo "[ERROR] Could not resolve dependencies"
+exit 1`
+    writeFileSync(join(folder, 'mvn'), failing, { mode: 0o755 })
     const PATH = [folder, process.env.PATH].join(delimiter)
     program = startProgram('tools/example.ts', ['kafka'], { ...process.env, PATH, XDG_CACHE_HOME: folder })
     const { how, stderr } = await program.end
