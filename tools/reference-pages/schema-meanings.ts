@@ -9,7 +9,7 @@ export const tableMeanings: TableMeanings = {
     columns: {
       id: 'Position, assigned at INSERT, and again at the commit if another transaction of the lane has committed first. Relays publish the events of a lane in this order. To identify an event, use `event_id`.',
       event_id:
-        'Identifies the event. Retries and replays keep it, so consumers can drop duplicates by it. The default begins with the time at which it was made. Without the optional migration `0008-less-wal`, the default is a random UUID.',
+        'Identifies the event. Retries and replays keep it, so consumers can drop duplicates by it. The default begins with the time at which it was made.',
       topic: 'Topic, 1 to 255 bytes.',
       key: 'Key, at most 1,024 bytes. Events without a key have no order.',
       ordering: 'Ordering mode: `key`, `total` or `none`. Set when the event is written.',

@@ -2,7 +2,7 @@ import { fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import type pg from 'pg'
 import { inboxMeanings } from './inbox-meanings.ts'
-import { optionalMigrations } from './optional-migrations.ts'
+import { migrationLocks } from './migration-locks.ts'
 import { type TableMeanings, tableMeanings } from './schema-meanings.ts'
 
 interface Column {
@@ -62,7 +62,7 @@ the row id that \`enqueue\` has returned. An inbox has neither that function nor
 
 ${tableSections('### Inbox:', inboxMeanings, inboxColumns)}
 
-${optionalMigrations}
+${migrationLocks}
 `
 }
 

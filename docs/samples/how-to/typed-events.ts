@@ -93,6 +93,8 @@ const handlers: HandlersFor<typeof client, typeof events> = {
     // If order.placed was lost, the payment must wait for it, and not count as handled.
     if (rowCount === 0) throw new Error(`Order ${String(payload.id)} has no invoice`)
   },
+  // Billing does not need reminders. Without this line, they would wait for a handler.
+  'order.overdue': null,
 }
 export const billing = createConsumer({ name: 'billing', client, events, handlers, receiver })
 

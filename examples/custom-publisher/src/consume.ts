@@ -17,6 +17,7 @@ const billing = createConsumer({
   receiver: natsReceiver({ servers: setting('NATS_URL'), stream: 'orders' }),
   events,
   // What a handler writes with tx commits once. If it throws, it is retried, and only its own order waits.
+  // An event without a handler waits too. To ignore a type, give it null, as in 'order.refunded': null.
   handlers: {
     'order.placed': ({ payload }, { tx }) => tx.query(book, [payload.order, 'invoice', payload.cents]),
     'order.paid': ({ payload }, { tx }) => tx.query(book, [payload.order, 'payment', payload.cents]),

@@ -63,6 +63,7 @@ const consumer = createConsumer({
   client,
   receiver: redisStreamsReceiver({ url, stream: topic }),
   handlers: {
+    // This handler gets every type of the topic. An event without a handler would wait, and a handler of null ignores its type.
     [topic]: ({ key, type }, { tx }) => tx.insert(Notice, { orderId: key, about: type }),
   },
 })

@@ -30,6 +30,7 @@ import { setting } from './settings.ts'
         client: fromPg(pool),
         receiver: redisStreamsReceiver({ url: setting('REDIS_URL'), stream: topic }),
         handlers: {
+          // This handler gets every type of the topic. An event without a handler would wait, and a handler of null ignores its type.
           [topic]: ({ key, type }, { tx }) =>
             tx.query('insert into notices (order_id, about) values ($1, $2)', [key, type]),
         },

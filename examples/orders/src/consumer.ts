@@ -22,6 +22,7 @@ export async function startConsumer(name: ConsumerName, handlers: Handlers): Pro
     client: fromPg(pool),
     receiver,
     events,
+    // An event without a handler would wait for one. A handler of null ignores its type.
     handlers,
     onFailed({ id, key, attempts }, cause) {
       page(`row ${id} of ${name} (order ${key ?? ''}) is held after ${attempts} attempts: ${oneLine(cause)}`)

@@ -40,8 +40,8 @@ export function openConsumer(
   const find = (): readonly OpenOutbox[] =>
     (joining ??= joiningOutboxes(name, outboxes, options.db ?? options.client.db, all()))
 
-  /** `createConsumer` refuses what is not a function. */
-  function sharing(handler: ConsumerHandler<unknown>): ConsumerHandler<unknown> {
+  /** `createConsumer` refuses what is neither a function nor null. */
+  function sharing(handler: ConsumerHandler<unknown> | null): ConsumerHandler<unknown> | null {
     if (typeof handler !== 'function') return handler
     const handleBatch = batchHandlerOf(handler)
     return handleBatch === undefined ? adopting(handler) : inBatches(adopting(handleBatch))

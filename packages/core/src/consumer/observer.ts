@@ -56,7 +56,7 @@ export interface Notices {
   readonly alert: (what: string, fix: string) => void
   /** Something may be wrong, so the doctor shows it too. */
   readonly warn: (what: string, fix: string, outdated?: AbortSignal) => void
-  /** Reports something that many programs do on purpose, such as skipping events. The doctor does not show it. */
+  /** Reports something that many programs do on purpose, or that `status` reports by itself. The doctor does not show it. */
   readonly inform: (what: string, fix: string) => void
   /** The warnings for the heartbeat, the newest first. */
   readonly latest: () => Finding[]

@@ -50,7 +50,7 @@ export function judgeSettings(relays: readonly RelayFacts[], terms: Vocabulary):
 export function judgeHandlers(relays: readonly RelayFacts[]): Found[] {
   const sets = aliveOf(relays).flatMap(({ state }) => state.handlers ?? [])
   const lists = new Set(
-    sets.map((set) => [...handlerNames(set).sort(), ...(set.otherwise ? ['otherwise'] : [])].join(', ')),
+    sets.map((set) => [...handlerNames(set).sort(), ...(set.otherwise === true ? ['otherwise'] : [])].join(', ')),
   )
   if (lists.size < 2) return []
   return [
