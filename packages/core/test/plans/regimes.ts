@@ -57,7 +57,6 @@ export const usual: Regime['expected'] = {
   },
   load: { indexes: { events: 'events_pkey' }, buffers: pages({ scans: heads, rows: heads }) },
   insert: { indexes: {}, buffers: pages({ written: heads }) },
-  claim: { indexes: { events: 'events_pkey', e: 'events_pkey' }, buffers: pages({ scans: 2, written: 1 }) },
   claim_function: { indexes: { events: 'events_pkey', e: 'events_pkey' }, buffers: pages({ scans: 2, written: 1 }) },
   claim_several: {
     indexes: { events: 'events_pkey', e: 'events_pkey' },

@@ -347,19 +347,19 @@ describe('the claim of an event', () => {
     expect(consumer.counts().failedAttempts).toBe(0)
   })
 
-  it.each(['with', 'without'])(
-    'runs no handler for an event that another replica has handled since it was read, %s the function',
-    async (how) => {
+  it.each([1, 2])(
+    'runs no handler for an event that another replica has handled since it was read, with %i a transaction',
+    async (eventsPerTransaction) => {
       await using fixture = await consumerFixture()
-      if (how === 'without') await fixture.pool.query('drop function inbox_billing.claim_event')
-      const sql = `update inbox_billing.events set status = 'published', published_at = now() where id = 2`
+      const sql = `update inbox_billing.events set status = 'published', published_at = now() where id = 3`
       const consumer = await fixture.started({
         handlers: { orders: thenForA1(() => fixture.pool.query(sql)) },
         backoffMinMs: 1,
+        eventsPerTransaction,
       })
-      await consumer.store([message('a1'), message('a2'), message('a3')])
-      await expect.poll(() => fixture.effects()).toContain('a3')
-      expect(await fixture.effects()).toEqual(['a1', 'a3'])
+      await consumer.store(['a1', 'a2', 'a3', 'a4'].map((label) => message(label)))
+      await expect.poll(() => fixture.effects()).toContain('a4')
+      expect(await fixture.effects()).toEqual(['a1', 'a2', 'a4'])
     },
   )
 
