@@ -2,7 +2,7 @@
  * Why an event is in its state, as a closed list. In an inbox, published means handled, and a relay is a replica.
  *
  * - `published`: the broker has acknowledged it.
- * - `skipped`: no replica of the consumer had a handler for it, or it was erased first. Its key continued.
+ * - `skipped`: the consumer ignored its type, or it was erased first. Its key continued.
  * - `ready`: it is pending, nothing in the database blocks it, and a live relay serves its key.
  * - `retrying`: it failed, and its key waits for its next attempt.
  * - `blocked`: an earlier event of its key is retrying or held.
