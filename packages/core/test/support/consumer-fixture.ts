@@ -152,6 +152,14 @@ export async function consumerFixture(given?: string): Promise<ConsumerFixture> 
   }
 }
 
+/** The labels of the events that are stored as skipped, in the order of their rows. */
+export async function skippedIn({ pool }: ConsumerFixture): Promise<string[]> {
+  const { rows } = await pool.query<{ payload: Buffer }>(
+    `select payload from inbox_billing.events where status = 'published' and failed_at is not null order by id`,
+  )
+  return rows.map(labelOf)
+}
+
 const foreignMessage: ReceivedMessage = {
   raw: { body: 'hello jane' },
   decode() {
@@ -184,7 +192,7 @@ export async function poisoned(fixture: ConsumerFixture, options: Options = {}):
 
 /** Leaves a running replica that handles the type `paid`. Of that type `a1` #1 was skipped before, and `b1` #2 is handled. */
 export async function withSkipped(fixture: ConsumerFixture): Promise<void> {
-  const before = await fixture.started({ handlers: { placed: effect } })
+  const before = await fixture.started({ handlers: { placed: effect, paid: null } })
   await before.store([message('a1', { type: 'paid' })])
   await before.drain()
   await before.stop()
