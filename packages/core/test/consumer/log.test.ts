@@ -96,7 +96,7 @@ describe('the error of a handler', () => {
     await consumer.store([message('a1', { key: forged }), message('b1', { topic: 'bills', type: forged })])
     await consumer.drain()
     expect(logger.lines.join('\n').match(/\S*ERROR/g)).toEqual(
-      Array.from({ length: 3 }, () => expect.stringContaining('\\x1b[31m\\u2028\\x0aERROR') as string),
+      Array.from({ length: 4 }, () => expect.stringContaining('\\x1b[31m\\u2028\\x0aERROR') as string),
     )
   })
 

@@ -129,12 +129,12 @@ describe('a consumer with a backlog', () => {
           client: fromPg(pool),
           db: pool,
           receiver,
-          handlers: { handled: () => undefined },
+          handlers: { handled: () => undefined, skipped: null },
           onSignal: () => undefined,
         })
         await consumer.start()
         await receiver.store(Array.from({ length: events }, (_event, n) => message(`${n % 100}-${n}`, { type })))
-        expect(await consumer.drain()).toMatchObject({ [type]: events })
+        expect(await consumer.drain()).toMatchObject({ received: events, handled: type === 'handled' ? events : 0 })
         return events
       }),
     )

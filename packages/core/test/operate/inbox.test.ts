@@ -1,5 +1,4 @@
 import { once } from 'node:events'
-import pg from 'pg'
 import { describe, expect, it } from 'vitest'
 import { diagnose } from '../../src/entries/doctor.ts'
 import { overview } from '../../src/entries/watch.ts'
@@ -85,10 +84,10 @@ describe('an action in an inbox', () => {
     await expect.poll(() => fixture.effects()).toEqual(['a1', 'p1', 'p2'])
   })
 
-  it('reports no success of a recovery whose event is skipped, because its handler was removed', async () => {
+  it('reports no success of a recovery whose event is skipped, because its type is now ignored', async () => {
     await using fixture = await consumerFixture()
     await (await poisoned(fixture)).stop()
-    const operator = (await fixture.started({ handlers: { bills: effect } })).operator(jane)
+    const operator = (await fixture.started({ handlers: { orders: null } })).operator(jane)
     const { groups } = await operator.failures({ topic: 'orders' })
     const report = await operator.recover({ fingerprint: groups[0]?.fingerprint ?? '' })
     expect(report).toMatchObject({ end: 'failed again', published: 0 })
@@ -170,24 +169,4 @@ describe('the verdict of an inbox', () => {
     await expect(overview({ client })).rejects.toThrow('name its schema: inbox_billing.')
     expect(await findSchemas({ client, schemas: ['*'] })).toEqual([{ schema: 'inbox_billing', isInbox: true }])
   })
-})
-
-it('an inbox works without its optional migration, which only a role with the permission runs', async () => {
-  await using fixture = await consumerFixture()
-  await fixture.pool.query(`set local search_path = inbox_billing; drop index held_events, failed_events, unreadable, damage;
-    delete from migrations where name = 'inbox-0003'`)
-  const reader = new pg.Pool({ connectionString: fixture.url, options: '-c role=pg_read_all_data' })
-  expect(
-    await fixture
-      .replica({ client: fromPg(reader) })
-      .migrate()
-      .finally(() => reader.end()),
-  ).toEqual({ applied: [] })
-  const replica = await poisoned(fixture)
-  expect(await fixture.effects()).toEqual(['a1'])
-  const { findings } = await diagnose({ client: fromPg(fixture.pool), schema: replica.schema })
-  const ofSchema = findings.filter(({ id, severity }) => id.startsWith('schema') && severity !== 'ok')
-  expect(ofSchema.map(({ severity }) => severity)).toEqual(['info', 'info', 'info', 'info'])
-  for (const line of ofSchema.flatMap(({ fix }) => fix?.lines ?? [])) await fixture.pool.query(line)
-  expect(await replica.migrate()).toEqual({ applied: ['inbox-0003'] })
 })

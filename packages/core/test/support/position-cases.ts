@@ -173,6 +173,8 @@ const cases: Cases = {
     await inbox.runTo('a1')
     await source.send('a2')
     await inbox.runTo('a1 a2', { receiver: older })
+    // Up to version 0.11, the heartbeats of such a replica have left this mark.
+    await inbox.pool.query('update inbox_billing.positions set is_certain = false')
     await Promise.all([source.deleteMessages(), inbox.pool.query('delete from inbox_billing.events')])
     await source.send('a3')
     expect(await inbox.runTo('a1 a2 a3')).toMatchObject({ received: 1 })

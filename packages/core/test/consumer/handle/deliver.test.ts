@@ -89,12 +89,18 @@ it.each([{ rollback: true }, { rollBack: 'yes' }, true])(
 )
 
 it.each([
-  ['would skip', { ...placed, type: 'deleted' }],
+  ['would keep this event of type deleted waiting', { ...placed, type: 'deleted' }],
   ['2^53', { ...placed, payload: { id: 2 ** 53 } }],
   ['z.coerce.date()', { type: 'dated', payload: { at: new Date() } }],
   ['its content type is text/plain', { ...placed, contentType: 'text/plain' }],
 ] as const)('refuses an event, and says "%s"', async (text, input) => {
   await expect(deliver({ client, events, handlers }, input)).rejects.toThrow(text)
+})
+
+it('resolves without an effect for an event that the consumer ignores', async () => {
+  await deliver({ client, events, handlers: { placed: null }, otherwise: () => expect.unreachable() }, placed)
+  await deliver({ client, events, handlers, otherwise: null }, { ...placed, type: 'deleted' })
+  expect(await invoices()).toEqual([])
 })
 
 it('has types that other files can name', () => {

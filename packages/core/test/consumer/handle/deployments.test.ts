@@ -9,11 +9,12 @@ import {
   handReceiver,
   message,
   type Options,
+  skippedIn,
   type Tx,
 } from '../../support/consumer-fixture.ts'
 
 interface Version {
-  /** The types of its definitions. It has a handler for each of them except `viewed`. */
+  /** The types of its definitions. It ignores `viewed`, and has a handler for each of the others. */
   readonly types: readonly string[]
   readonly topic?: string | undefined
   readonly schema?: z.ZodType
@@ -25,7 +26,7 @@ function optionsOf(version: Version): Options {
   const definitions = Object.fromEntries(types.map((type) => [type, { schema, key: String }]))
   const book = ({ payload }: { payload: unknown }, { tx }: { tx: Tx }) =>
     tx.query('insert into effects (label) values ($1)', [payload])
-  const handlers = Object.fromEntries(types.filter((type) => type !== 'viewed').map((type) => [type, book]))
+  const handlers = Object.fromEntries(types.map((type) => [type, type === 'viewed' ? null : book]))
   const events = defineEvents(definitions, { ...(topic && { topic }), parse: (bytes) => Buffer.from(bytes).toString() })
   return { events, handlers, leaseMs: 3000 } as unknown as Options
 }
@@ -56,7 +57,8 @@ describe('an event whose type the definitions lack', () => {
       message('b1', { type: 'viewed' }),
       moved('b2'),
     ])
-    expect(await replica.drain()).toMatchObject({ handled: 2, skipped: 1, failedAttempts: 0 })
+    expect(await replica.drain()).toMatchObject({ handled: 2, failedAttempts: 0 })
+    expect(await skippedIn(fixture)).toEqual(['b1'])
     expect(await statuses(fixture)).toMatchObject({ a2: 'pending 0', a3: 'pending 0', b2: 'published 0' })
   })
 
@@ -76,11 +78,11 @@ describe('an event whose type the definitions lack', () => {
     const write = (...given: unknown[]): void => void lines.push(JSON.stringify(given))
     const replica = await fixture.started({ ...optionsOf(before), logger: { info: write, warn: write, error: write } })
     await replica.store([charged('a1')])
-    const advice = /lack the type charged\. Add it to them, .* or pass the option otherwise/
+    const advice = /no handler for events of type charged\. Add a handler, or a handler of null/
     const problems = async () =>
       (await overview({ client: fromPg(fixture.pool), schema: 'inbox_billing' })).verdict.problems
     await expect.poll(async () => JSON.stringify(await problems())).toMatch(advice)
-    expect(await problems()).toMatchObject([{ sentence: expect.stringContaining('lack their type') as string }])
+    expect(await problems()).toMatchObject([{ sentence: expect.stringContaining('of type charged wait') as string }])
     expect(JSON.stringify(await replica.operator({ actor: 'jane' }).why({ id: '1' }))).toMatch(advice)
     expect(lines.filter((line) => advice.test(line))).toHaveLength(1)
     expect(lines.join()).not.toContain('until it is back')
@@ -95,16 +97,20 @@ describe('an event whose type the definitions lack', () => {
     await expect.poll(() => fixture.effects()).toEqual(['a2'])
   })
 
-  it('goes to otherwise, and is skipped by a consumer without definitions', async () => {
-    for (const [options, counts] of [
-      [{ ...optionsOf(before), otherwise: () => undefined }, { handled: 2 }],
-      [{ handlers: { moved: () => undefined } }, { handled: 1, skipped: 1 }],
-    ] as const) {
-      await using fixture = await consumerFixture()
-      const replica = await fixture.started(options)
-      await replica.store([charged('a1'), moved('a2')])
-      expect(await replica.drain()).toMatchObject(counts)
-    }
+  it('goes to a function in otherwise', async () => {
+    await using fixture = await consumerFixture()
+    const replica = await fixture.started({ ...optionsOf(before), otherwise: () => undefined })
+    await replica.store([charged('a1'), moved('a2')])
+    expect(await replica.drain()).toMatchObject({ handled: 2 })
+  })
+
+  it('is skipped if a handler of null has its name', async () => {
+    await using fixture = await consumerFixture()
+    const options = optionsOf(before)
+    const replica = await fixture.started({ ...options, handlers: { ...options.handlers, charged: null } })
+    await replica.store([charged('a1'), moved('a2')])
+    await replica.drain()
+    expect([await skippedIn(fixture), await fixture.effects()]).toEqual([['a1'], ['a2']])
   })
 
   it('does not delay a message that decode ignores, or one that is unreadable', async () => {
@@ -125,7 +131,8 @@ describe('an event whose type the definitions lack', () => {
     await receiver.store([charged('a1')])
     await replica.drain()
     await receiver.store(['noise', 'garbled'].map((raw) => ({ raw, decode: () => expect.fail('It has no event id') })))
-    expect(await replica.drain()).toMatchObject({ skipped: 1, failed: 1 })
+    expect(await replica.drain()).toMatchObject({ failed: 1 })
+    expect(await skippedIn(fixture)).toEqual(['noise'])
   })
 
   it.each([

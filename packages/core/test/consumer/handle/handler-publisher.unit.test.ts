@@ -165,4 +165,11 @@ describe('handlerPublisher', () => {
     expect(refusal({}, { otherwise: () => 0 })).toEqual([])
     expect(refusal({ nope: () => 0 }, { events: shop })).toEqual(['nope'])
   })
+
+  it('refuses a handler of null, because an outbox cannot keep an event as skipped', () => {
+    expect(() => handlerPublisher({ a: null } as never)).toThrow(/a.* must be a function/)
+    expect(() => handlerPublisher({ a: () => 0 }, { otherwise: null } as never)).toThrow(
+      /otherwise.* must be a function/,
+    )
+  })
 })

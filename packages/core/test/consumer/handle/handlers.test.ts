@@ -6,10 +6,10 @@ import { createConsumer, permanent, type TraceHandler } from '../../../src/entri
 import { createOutbox, defineEvents, fromPg, fromPostgresJs } from '../../../src/index.ts'
 import {
   consumerFixture,
-  effect,
   handReceiver,
   message,
   type Replica,
+  skippedIn,
   thenForA1,
 } from '../../support/consumer-fixture.ts'
 import { gate } from '../../support/gate.ts'
@@ -142,21 +142,6 @@ describe('handlers', () => {
     await expect.poll(() => fixture.effects()).toHaveLength(20)
   })
 
-  it('that are missing skip their events with one notice, and a replay runs the one that was added', async () => {
-    await using fixture = await consumerFixture()
-    const before = await fixture.started({ handlers: { placed: effect } })
-    await before.store(['paid', 'placed', 'paid'].map((type, n) => message(`a${String(n)}`, { type })))
-    expect(await before.drain()).toMatchObject({ handled: 1, skipped: 2 })
-    expect(fixture.signals.filter(({ kind }) => kind === 'notice')).toMatchObject([
-      { what: /skips events of type paid/ },
-    ])
-    await before.stop()
-    const after = await fixture.started({ handlers: { placed: effect }, otherwise: effect })
-    await after.operator({ actor: 'jane' }).replay({ type: 'paid' }, { onlyInOrder: false })
-    await after.drain()
-    expect(await fixture.effects()).toEqual(['a1', 'a0', 'a2'])
-  })
-
   it('receive typed payloads from a registry, and a payload that its schema refuses is held', async () => {
     await using fixture = await consumerFixture()
     const events = defineEvents({
@@ -174,6 +159,7 @@ describe('handlers', () => {
       handlers: {
         placed: ({ payload }, { tx }) =>
           tx.query('insert into effects (label) values ($1)', [payload.total.toFixed(2)]),
+        paid: null,
       },
     })
     await consumer.start()
@@ -183,7 +169,8 @@ describe('handlers', () => {
       message('{"total":3}', json),
       message('{}', json),
     ])
-    expect(await consumer.drain()).toMatchObject({ skipped: 1, handled: 1, failed: 1 })
+    expect(await consumer.drain()).toMatchObject({ handled: 1, failed: 1 })
+    expect(await skippedIn(fixture)).toEqual(['null'])
     expect(await fixture.effects()).toEqual(['3.00'])
     expect((await fixture.rows())['{}']).toMatchObject({ status: 'held', error: /total/ })
   })

@@ -156,20 +156,6 @@ describe.each(['pg', 'Drizzle'] as const)('a backlog with %s', (library) => {
       expect(backlog.calls).toHaveLength(24)
     })
   })
-
-  it('works without the optional migration, and notices when it has run', async () => {
-    await using backlog = await openBacklog(library)
-    await backlog.rowsOf(
-      `drop function inbox_billing.claim_event; delete from inbox_billing.migrations where name = 'inbox-0005'`,
-    )
-    const consumer = await backlog.start()
-    expect(await consumer.drain()).toMatchObject({ handled: 24 })
-    expect([backlog.count('the claim'), backlog.failures()]).toEqual([1, []])
-    expect(await consumer.migrate()).toEqual({ applied: ['inbox-0005'] })
-    await consumer.store([message('d1'), message('d2')])
-    expect(await consumer.drain()).toMatchObject({ handled: 26 })
-    expect(backlog.count('the claim')).toBe(2)
-  })
 })
 
 describe('a COMMIT that does not end', () => {

@@ -59,7 +59,7 @@ test.each([
 
 test.each([
   ['failed', { onExhausted: 'skip', handlers: { orders: () => Promise.reject(new Error('no such order')) } }],
-  ['was skipped', { handlers: { invoices: effect } }],
+  ['was skipped', { handlers: { orders: null } }],
 ] as const)(
   'a late event goes before a later event that %s, so that a requeue or replay of both keeps the order',
   async (_, options) => {

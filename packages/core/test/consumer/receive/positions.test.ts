@@ -1,7 +1,5 @@
-import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { startPostgres } from '@inorder/harness'
-import pg from 'pg'
 import { expect, test, vi } from 'vitest'
 import { fromPg, type ReceivedMessage, type ReceiverContext, type SourceStart } from '../../../src/index.ts'
 import { aroundStatements } from '../../support/around-statements.ts'
@@ -165,28 +163,4 @@ test('a partition that the group has read and a restored inbox does not know is 
     update inbox_billing.sources set read_from = now() - interval '1 day'`)
   await read(5n, 6n, [message('a1')])
   expect(fixes(fixture)).toContainEqual(expect.stringContaining('inorder verify'))
-})
-
-test('a running replica continues when a restore takes its record away, and names the migration', async () => {
-  await using fixture = await consumerFixture()
-  const { read } = await connect(fixture, oldest)
-  await fixture.pool.query(`drop function inbox_billing.doubt_positions cascade; drop table inbox_billing.positions;
-    alter table inbox_billing.events drop column outbox_id cascade`)
-  await read(0n, 1n, [message('a1')])
-  expect(await fixture.rows()).toHaveProperty('a1')
-  expect(fixes(fixture)).toContainEqual(expect.stringContaining('inorder migrate up --consumer billing'))
-})
-
-test('a role that may not write the record still receives, and the printed grant works without a restart', async () => {
-  await using fixture = await consumerFixture()
-  const role = `billing_${randomUUID().slice(0, 8)}`
-  await fixture.pool.query(`create role ${role}; grant usage on schema inbox_billing to ${role};
-    grant all on all tables in schema inbox_billing to ${role}; revoke update on inbox_billing.positions from ${role}`)
-  const pool = new pg.Pool({ connectionString: fixture.url, options: `-c role=${role}`, idleTimeoutMillis: 100 })
-  const { read } = await connect(fixture, oldest, { client: fromPg(pool.on('error', () => undefined)) })
-  await read(0n, 1n, [message('a1')])
-  expect(await fixture.rows()).toHaveProperty('a1')
-  await fixture.pool.query(/grant .*/.exec(fixes(fixture).join('\n'))?.[0] ?? '')
-  await expect.poll(() => read(1n, 1n, []).then(() => positionIn(fixture)), { timeout: 25_000 }).toBe(1)
-  expect(await valueOf(fixture, 'select count(*)::int from inbox_billing.sources')).toBe(1)
 })

@@ -23,8 +23,8 @@ it.each([
   ['missing', 'beforeStart', { outcome: 'missing' }],
   ['missing', 'unwanted', { outcome: 'missing' }],
   ['unknown', 'beforeStart', { outcome: 'unknown' }],
-  ['skipped', 'missing', { outcome: 'skipped', skipDoubt: 'hasHandler' }],
-  ['skipped', 'unknown', { outcome: 'unknown' }],
+  ['skipped', 'missing', { outcome: 'skipped' }],
+  ['skipped', 'unknown', { outcome: 'skipped' }],
 ])('joins an event that is %s in one inbox and %s in another, in either order', (one, other, expected) => {
   expect(joinDeliveries([one, other].map(judged))).toMatchObject(expected)
   expect(joinDeliveries([other, one].map(judged))).toMatchObject(expected)

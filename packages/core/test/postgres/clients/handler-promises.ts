@@ -65,26 +65,6 @@ export function handlerPromises(
     },
   )
 
-  it('runs without a failure in an inbox that lacks the optional function of the claim', async () => {
-    await using shop = await openShop(open, 8)
-    const failures: unknown[] = []
-    await using consumer = await consume(
-      shop,
-      ['a1', 'a2', 'a3'],
-      async (received, { tx }) => {
-        await shop.admin.query('drop function if exists inbox_billing.claim_event')
-        await shop.library.insertOrder(tx, Number(labelOf(received).slice(1)))
-      },
-      {
-        onSignal(signal) {
-          if (signal.kind === 'published' && signal.failure) failures.push(signal.failure)
-        },
-      },
-    )
-    await expect.poll(() => consumer.counts().handled).toBe(3)
-    expect([await orderIds(shop), failures]).toEqual([[1, 2, 3], []])
-  })
-
   it('begins transactions on what its client was made from', async () => {
     await using shop = await openShop(open, 8)
     const { library, outbox } = shop

@@ -95,17 +95,11 @@ describe('a payload of 5 KB that PostgreSQL compresses to less than 2 kB is not 
 describe.each(kinds)('an $kind without the step', (target) => {
   const events = `${target.schema}.events`
 
-  it('is not behind, and gets no warning from the doctor', async () => {
+  it('is behind, which the doctor reports as an error', async () => {
     const client = fromPg((await withoutStep(target)).pool)
-    const status = await readMigrationStatus({ client, ...target })
-    expect(status).toMatchObject({ state: 'current', missing: [], optional: [step], refusals: [] })
+    expect(await readMigrationStatus({ client, ...target })).toMatchObject({ state: 'behind', missing: [step] })
     const { findings } = await diagnose({ client, ...target })
-    // No process runs on this schema, and the server of the tests has no `fsync`.
-    const unwell = findings.filter(
-      ({ id, severity }) => /error|warning/.test(severity) && !/^(relays|durability)$/.test(id),
-    )
-    expect(findings.filter(({ id }) => id === 'schema')).toMatchObject([{ severity: 'ok' }])
-    expect(unwell).toEqual([])
+    expect(findings.filter(({ id }) => id === 'schema')).toMatchObject([{ severity: 'error' }])
   })
 
   it('gets the step without a read or a rewrite of its events', async () => {
@@ -118,66 +112,20 @@ describe.each(kinds)('an $kind without the step', (target) => {
     expect((await session.query(read)).rows).toEqual(rows)
   })
 
-  const role = `app_${randomUUID().slice(0, 8)}_${target.kind}`
-  it.each([
-    [
-      'the role may do everything but does not own the table',
-      `create role ${role}; grant all on schema ${target.schema} to ${role}; grant all on all tables in schema ${target.schema} to ${role}`,
-      `-c role=${role}`,
-    ],
-    ['the session is read-only', '', '-c default_transaction_read_only=on'],
-    [
-      'an event trigger refuses changes of the schema',
-      `create function refuse() returns event_trigger language plpgsql as $$ begin raise 'The schema is frozen'; end $$;
-       create event trigger frozen on ddl_command_start execute function refuse()`,
-      '',
-    ],
-    [
-      'the table of events is a view',
-      `alter table ${events} rename to stored; create view ${events} as table ${target.schema}.stored`,
-      '',
-    ],
-    [
-      'the table of events is a foreign table',
-      `alter table ${events} rename to stored; create foreign data wrapper far; create server far foreign data wrapper far;
-       create foreign table ${events} (event_id uuid, lane bigint) server far`,
-      '',
-    ],
-    [
-      'the table of events is partitioned',
-      `alter table ${events} rename to stored; create table ${events} (like ${target.schema}.stored) partition by list (topic)`,
-      '',
-    ],
-  ])('lets a program start that migrates, if %s', async (_, prepare, options) => {
+  it('gets the step if the table of events is partitioned', async () => {
     const { pool, migrate } = await withoutStep(target)
-    await pool.query(prepare)
-    expect(await migrate(options)).toEqual({ applied: [] })
-  })
-
-  it("lets a program start that migrates, if a vacuum holds the table for longer than the role's statement_timeout", async () => {
-    const { migrate, holdOpen } = await withoutStep(target)
-    const vacuum = await holdOpen(`lock table ${events} in share update exclusive mode`)
-    expect(await migrate('-c statement_timeout=2s')).toEqual({ applied: [] })
-    await vacuum.query('commit')
+    await pool.query(`alter table ${events} rename to stored;
+      create table ${events} (like ${target.schema}.stored) partition by list (topic)`)
     expect(await migrate()).toEqual({ applied: [step] })
   })
-})
 
-it('an outbox leaves out the step while a writer has a long transaction, and gets it later', async () => {
-  const { migrate, holdOpen } = await withoutStep(kinds[0])
-  const writer = await holdOpen(`select outbox.enqueue('orders')`)
-  expect(await migrate()).toEqual({ applied: [] })
-  await writer.query('commit')
-  expect(await migrate()).toEqual({ applied: [step] })
-})
-
-it('a program leaves out the step, and does not wait without end behind other programs that try it', async () => {
-  const { migrate, holdOpen } = await withoutStep(kinds[0])
-  // A long line of programs that each wait for a vacuum holds this lock in the same way.
-  const others = await holdOpen(`select pg_advisory_xact_lock(hashtextextended('inorder:outbox', 7))`)
-  expect(await migrate()).toEqual({ applied: [] })
-  await others.query('commit')
-  expect(await migrate()).toEqual({ applied: [step] })
+  it('makes migrate fail with the name of the owner, if the role does not own the table', async () => {
+    const { pool, migrate } = await withoutStep(target)
+    const role = `app_${randomUUID().slice(0, 8)}`
+    await pool.query(`create role ${role}; grant all on schema ${target.schema} to ${role};
+      grant all on all tables in schema ${target.schema} to ${role}`)
+    await expect(migrate(`-c role=${role}`)).rejects.toThrow('belong to the role')
+  })
 })
 
 it('an inbox gets the step while a handler has its transaction open', async () => {

@@ -28,7 +28,6 @@ function someScheduler(options: Partial<SchedulerOptions> = {}): Scheduler {
     batchBytes: 10,
     breakerMinMs: 100,
     breakerMaxMs: 100,
-    waitsUntilStored: false,
     oneByOne: false,
     limits: usualLimits,
     budget: createRateBudget(undefined),
