@@ -23,7 +23,7 @@ it.each([
   ['missing', 'beforeStart', { outcome: 'missing' }],
   ['missing', 'unwanted', { outcome: 'missing' }],
   ['unknown', 'beforeStart', { outcome: 'unknown' }],
-  ['skipped', 'missing', { outcome: 'skipped' }],
+  ['skipped', 'missing', { outcome: 'missing', holder: undefined }],
   ['skipped', 'unknown', { outcome: 'skipped' }],
 ])('joins an event that is %s in one inbox and %s in another, in either order', (one, other, expected) => {
   expect(joinDeliveries([one, other].map(judged))).toMatchObject(expected)
