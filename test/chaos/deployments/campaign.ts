@@ -8,7 +8,7 @@ import { openFixture } from '../fixture.ts'
 import { countEach } from '../judge.ts'
 import type { Program } from '../program.ts'
 import { createSteps, readCommitted } from '../steps.ts'
-import type { DeploymentsEvidence, Lifetime } from './judge.ts'
+import type { DeploymentsEvidence } from './judge.ts'
 import { countInbox, readHandlerNames, readOutcomes, witnessSkips } from './tables.ts'
 
 /** The types of topic `a`, which share its keys. Events of topic `b` have no type. */
@@ -16,7 +16,7 @@ const types = ['placed', 'paid', 'cancelled']
 const versions = {
   v1: { topics: ['a'], handlers: ['placed', 'cancelled'] },
   v2: { topics: ['a'], handlers: types },
-  v3: { topics: ['a', 'b'], handlers: ['placed', 'paid', 'b'] },
+  v3: { topics: ['a', 'b'], handlers: ['placed', 'paid', 'b'], ignored: ['cancelled'] },
   complete: { topics: ['a', 'b'], handlers: [...types, 'b'] },
 } satisfies Record<string, Version>
 
@@ -31,7 +31,6 @@ export interface DeploymentsPlan {
   readonly seed: number
 }
 
-/** A replica that gets no CPU for a whole lease looks dead to the others, and the judge would blame their skips. */
 export const timing = { leaseMs: 3000, handlerTimeoutMs: 5000 } as const
 /** About 100 events a second. */
 const mix = { topics: 2, types, keys: 200, hotKeys: 16, hands: 2, pauseMs: 60, bulkPauseMs: 0, delayed: 0 } as const
@@ -49,18 +48,16 @@ export async function runDeployments(plan: DeploymentsPlan, program: Program) {
   await createTables(db)
   await using consumers = await createConsumers({ databaseUrl, broker: realBroker.address, seed, ...timing }, say)
   const { until, noting, unexpected } = createSteps(plan.standstillMs, program)
-  const lifetimes = new Map<Replica, Lifetime>()
+  const ignoredBy: Record<string, readonly string[]> = {}
   const nextEnd = deal(fixture.random, ['stopped', 'stopped', 'killed'] as const)
 
   async function start(version: Version): Promise<void> {
     const replica = await consumers.start(version)
-    // `Date.now` rounds down.
-    lifetimes.set(replica, { replica: replica.name, handlers: version.handlers, from: Date.now() + 1, to: Infinity })
+    ignoredBy[replica.name] = version.ignored ?? []
   }
 
   async function end(replica: Replica): Promise<void> {
-    const [how, lifetime] = [nextEnd(), lifetimes.get(replica)]
-    if (lifetime !== undefined) lifetimes.set(replica, { ...lifetime, to: Date.now() })
+    const how = nextEnd()
     if (how === 'killed') consumers.kill(replica)
     await (how === 'killed' ? replica.ended : consumers.stop(replica))
     faults.strike(`replica ${how}`)
@@ -72,16 +69,9 @@ export async function runDeployments(plan: DeploymentsPlan, program: Program) {
     await until('received', async () => plan.overlapEvents - (await countInbox(db, 'created_at > $1', now)))
   }
 
-  /** Each version decides alone about some events, so it skips those that it has no handler for. */
-  async function runAlone(): Promise<void> {
-    await flow()
-    const now = new Date()
-    await until('handled or skipped', () => countInbox(db, `status <> 'published' and created_at <= $1`, now))
-  }
-
   async function deployAll(): Promise<void> {
     for (const name of [...plan.deployments, 'complete'] as const) {
-      await runAlone()
+      await flow()
       say(`deploying ${name}; ${writers.ledger.committed} events are committed`)
       for (const old of consumers.running) {
         await start(versions[name])
@@ -114,7 +104,7 @@ export async function runDeployments(plan: DeploymentsPlan, program: Program) {
 
   const evidence: DeploymentsEvidence = {
     committed,
-    lifetimes: [...lifetimes.values()],
+    ignoredBy,
     waiting: [...consumers.waiting],
     beforeReplay,
     afterReplay: await readOutcomes(db),

@@ -40,7 +40,7 @@ export function runDeploymentsCommand(args: readonly string[]): Promise<never> {
         ['campaign', `deployments, seed ${seed}, ${seconds} s`],
         ['committed', `${judged.events} events`],
         ['faults', listed(faults)],
-        ['applied', `${judged.applied}, ${judged.waited} of them after a wait for another replica`],
+        ['applied', `${judged.applied}, ${judged.waited} of them after a wait for a handler`],
         ['rightly skipped', String(judged.rightlySkipped)],
         ...Object.entries(judged.findings).map(([what, count]) => [what, zero(count)] as const),
       ],

@@ -5,7 +5,7 @@ import { patience, play } from '../play.ts'
 // `npm run nightly -- deployments` runs the full campaign.
 
 test.skipIf(!available('redis', { own: true }))(
-  'each event takes effect once and in order, or is skipped because no replica has its handler, while versions are deployed and rolled back',
+  'each event takes effect once and in order, or is skipped by a replica that ignores its type, while versions are deployed and rolled back',
   { timeout: patience },
   async () => {
     const some = expect.toSatisfy((count: number) => count > 0) as unknown

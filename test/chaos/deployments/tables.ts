@@ -2,21 +2,21 @@ import type pg from 'pg'
 import { inbox, readEffects } from '../effects/tables.ts'
 import type { Outcomes, Skip } from './judge.ts'
 
-/** A trigger notes when each skip happens, so that the judge does not rely on the time that the inbox stores. */
+/** A trigger notes which replica skips an event. Each replica gives its name to its connections. */
 export async function witnessSkips(db: pg.Pool): Promise<void> {
-  await db.query(`create table skips (event_id uuid not null, began timestamptz not null, ended timestamptz not null);
+  await db.query(`create table skips (event_id uuid not null, replica text not null);
 create function note_skip() returns trigger language plpgsql as $$
 begin
-  insert into public.skips values (new.event_id, statement_timestamp(), clock_timestamp());
+  insert into public.skips values (new.event_id, current_setting('application_name'));
   return null;
 end $$;
-create trigger note_skip after update on ${inbox} for each row
+create trigger note_skip after insert or update on ${inbox} for each row
   when (new.status = 'published' and new.failed_at is not null) execute function note_skip()`)
 }
 
 export async function readOutcomes(db: pg.Pool): Promise<Outcomes> {
   const { rows: skips } = await db.query<Skip>(
-    `select event_id::text "eventId", extract(epoch from began)::float8 * 1000 "from", extract(epoch from ended)::float8 * 1000 "to"
+    `select event_id::text "eventId", replica
      from skips join ${inbox} using (event_id) where status = 'published' and failed_at is not null`,
   )
   return { effects: await readEffects(db), skips }

@@ -99,7 +99,10 @@ const consumer = createConsumer({
   name: consumerName,
   client: library.client,
   receiver: watched(await receiverFor(orders.broker, orders.topics)),
-  handlers: Object.fromEntries(orders.handlers.map((name) => [name, handle])),
+  handlers: {
+    ...Object.fromEntries(orders.handlers.map((name) => [name, handle])),
+    ...Object.fromEntries((orders.ignored ?? []).map((name) => [name, null])),
+  },
   ...(orders.decode && { decode: orders.decode }),
   leaseMs: orders.leaseMs,
   handlerTimeoutMs: orders.handlerTimeoutMs,

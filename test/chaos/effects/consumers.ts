@@ -11,6 +11,8 @@ export type Place = (typeof places)[number]
 export interface Version {
   readonly topics: readonly string[]
   readonly handlers: readonly string[]
+  /** The names that have a handler of `null`. */
+  readonly ignored?: readonly string[]
 }
 
 export interface ConsumerOrders extends Version {
@@ -52,7 +54,7 @@ export interface Consumers extends AsyncDisposable {
   readonly counts: Readonly<ConsumerCounts>
   readonly unexpected: readonly string[]
   readonly running: readonly Replica[]
-  /** Ids of the events that a replica has left to another one, which had their handler. */
+  /** Ids of the events that have waited, because a replica had no handler for them. */
   readonly waiting: ReadonlySet<string>
   /** Starts another one. Resolves when it runs. */
   start(version: Version): Promise<Replica>
