@@ -23,6 +23,9 @@ export interface Ends {
 
 export const published = { status: `'published'`, published_at: 'clock_timestamp()', type: `'placed'` }
 
+/** The types that the consumer does not need. */
+export const ignored = { viewed: null, refunded: null }
+
 /** An outbox and a consumer without a broker between them. */
 export async function bothEnds(): Promise<Ends> {
   const [shop, billing] = [await databaseFixture(), await consumerFixture()]
@@ -31,6 +34,7 @@ export async function bothEnds(): Promise<Ends> {
   const replica = await billing.started({
     maxAttempts: 1,
     handlers: {
+      ...ignored,
       placed: (event, context) =>
         labelOf(event) === 'p1' ? Promise.reject(new Error('no customer')) : effect(event, context),
     },

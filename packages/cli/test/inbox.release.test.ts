@@ -67,15 +67,13 @@ describe('the command line on an inbox', () => {
 })
 
 describe('a skipped event', () => {
-  it('is shown by status, why and events, and the replay that status prints takes only it', async () => {
+  it('is shown by why and events, and a replay of skipped events takes only it', async () => {
     await using own = await consumerFixture()
     const text = async (line: string): Promise<string> => textOf(await run(`${line} --schema inbox_billing`, own))
     await withSkipped(own)
     expect(await text('why 1')).toMatch(/^skipped: It was skipped.*\nskipped, 0 attempts/s)
     expect(await text('events --skipped')).toMatch(/^[^\n]*\n +1 +orders +a +paid +skipped[^\n]*\n$/)
-    const status = await text('status')
-    expect(status).toMatch(/skipped +handled\norders[ 0]+1 +~1\n.*skipped 1 event of type paid/s)
-    await run(`${/^ +inorder (replay .*)/m.exec(status)?.[1] ?? ''} --yes`, own)
+    await text('replay --skipped --type paid --yes')
     await expect.poll(() => own.effects()).toEqual(['b1', 'a1'])
   })
 })
@@ -100,7 +98,6 @@ describe('the command line without a schema', () => {
 describe('migrate', () => {
   const steps = [...consumerSql.matchAll(/^-- ([\w-]+)$/gm)].map(([, step = '']) => step)
   const inboxSteps = steps.filter((step) => step.startsWith('inbox-'))
-  const optionalSteps = steps.slice(steps.indexOf('inbox-0003'))
   const outboxIn = ({ pool }: ConsumerFixture, schema: string) => createOutbox({ client: fromPg(pool), schema })
   const json = async (line: string, own: ConsumerFixture): Promise<object> => {
     const ended = await run(`${line} --json`, own)
@@ -138,11 +135,7 @@ describe('migrate', () => {
     it.each(beginnings)('makes an inbox that its consumer accepts from %s', async (_, begin, missing) => {
       await using own = await consumerFixture()
       await begin(own)
-      // An inbox that lacks only optional steps works, so a deployment that checks the exit code must not stop.
-      const status = missing.every((step) => optionalSteps.includes(step))
-        ? { code: 0, missing: [], optional: missing }
-        : { code: 1, missing }
-      expect(await json('migrate status --schema inbox_new', own)).toMatchObject({ kind: 'inbox', ...status })
+      expect(await json('migrate status --schema inbox_new', own)).toMatchObject({ kind: 'inbox', code: 1, missing })
       expect(await json('migrate up --dry-run --schema inbox_new', own)).toMatchObject({ code: 0, missing })
       await migrate(own)
       expect(await json('migrate status --schema inbox_new', own)).toMatchObject({ code: 0, state: 'current' })
@@ -150,12 +143,12 @@ describe('migrate', () => {
     })
   })
 
-  it('up names the optional steps that its role may not run', async () => {
+  it('up fails if its role may not run a step', async () => {
     await using own = await consumerFixture()
     await own.pool.query(`delete from inbox_billing.migrations where name = 'inbox-0005'`)
     const url = `${own.url}?options=${encodeURIComponent('-c role=pg_read_all_data')}`
     const { code, stdout, stderr } = await inorder(['migrate', 'up', '--yes', '--consumer', 'billing', '--url', url])
-    expect([code, stdout, stderr]).toEqual([0, '', expect.stringContaining('not allowed to run inbox-0005')])
+    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('owner')])
   })
 
   it('sql prints the statements of the consumer without a database, and nothing if no step is missing', async () => {

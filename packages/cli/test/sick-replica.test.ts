@@ -11,12 +11,12 @@ const broken = (): Promise<never> => Promise.reject(new Error('PAYMENTS_URL is n
 
 test('a replica whose handler always throws leaves its keys to another replica, and every tool names it', async () => {
   await using fixture = await consumerFixture()
-  const well = await fixture.started({ leaseMs: 3000 })
-  const sick = await fixture.started({ leaseMs: 3000, handlers: { orders: broken } })
+  const well = await fixture.started({ leaseMs: 3000, handlers: { orders: effect, views: null } })
+  const sick = await fixture.started({ leaseMs: 3000, handlers: { orders: broken, views: null } })
   await fixture.when(() => sick.health().slots === 128)
   const labels = Array.from({ length: 30 }, (_, n) => `key${n}-1`)
   await well.store(labels.map((label) => message(label)))
-  // Events without a handler keep arriving, and their skips must not count as a success.
+  // Ignored events keep arriving, and their skips must not count as a success.
   let views = 0
   const handled = async (): Promise<number> => {
     await well.store([message(`view${views++}-1`, { topic: 'views' })])
@@ -33,6 +33,20 @@ test('a replica whose handler always throws leaves its keys to another replica, 
     expect(text).toContain('PAYMENTS_URL')
   }
   expect([(await cli(fixture, 'health --strict')).code, (await cli(fixture, 'health')).code]).toEqual([1, 0])
+})
+
+test('status names every type that waits for a handler, also behind another type of the same key', async () => {
+  await using fixture = await consumerFixture()
+  const consumer = await fixture.started({ handlers: { placed: effect, viewed: null } })
+  const types = ['viewed', 'paid', 'refunded', 'placed']
+  await consumer.store([...types.map((type, n) => message(`a${n}`, { type })), message('b1', { type: 'shipped' })])
+  const named = async (): Promise<string[] | undefined> =>
+    /Events of (.*) wait, because the consumer has no handler/
+      .exec((await cli(fixture, 'status')).stdout.replaceAll(/\s+/g, ' '))?.[1]
+      ?.split(', ')
+      .sort()
+  await expect.poll(named).toEqual(['type paid', 'type refunded', 'type shipped'])
+  expect(await fixture.effects()).toEqual([])
 })
 
 test('with maxAttempts: Infinity, an event that keeps failing fails the health check, and needs no requeue', async () => {

@@ -2,7 +2,7 @@ import { createOutbox, fromPg } from '@inorder/core'
 import { handlerPublisher } from '@inorder/core/handlers'
 import { keyPath } from '@inorder/core/watch'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { effect, labelOf, message } from '../../core/test/support/consumer-fixture.ts'
+import { effect, message } from '../../core/test/support/consumer-fixture.ts'
 import { bothEnds, type Ends } from './both-ends.ts'
 import { databaseFixture } from './database.ts'
 import { type Ended, inorder, objects } from './terminal.ts'
@@ -135,21 +135,6 @@ describe('the advice of verify', () => {
         )
   })
 
-  it('begins with the migration for an inbox without a record', async () => {
-    const { billing, send, deliver, verify } = await bothEnds()
-    await send('a1 b1')
-    await deliver('a1')
-    await billing.pool.query(
-      `drop table inbox_billing.record; delete from inbox_billing.migrations where name = 'inbox-0004'`,
-    )
-    for (const step of ['migrate', 'repair']) {
-      const commands = commandsOf(await verify())
-      expect(commands.map(([name]) => name)).toEqual([step])
-      await inorder([...commands.flat(), '--yes'])
-    }
-    expect(await billing.rows()).toHaveProperty('b1')
-  })
-
   it('prints no command for the history of a later consumer', async () => {
     const { billing, send, verify } = await bothEnds()
     await send('a1')
@@ -161,29 +146,18 @@ describe('the advice of verify', () => {
     expect(commandsOf(report)).toHaveLength(1)
   })
 
-  it('brings back in order what was skipped after a canary stopped', async () => {
+  it('brings back in order a skipped event that a held event needs', async () => {
     const ends = await bothEnds()
-    const { billing, replica } = ends
-    const canary = await billing.started({ handlers: { placed: effect, refunded: effect } })
-    await replica.stop()
-    await inInbox(ends, 'pause', '--topic', 'orders')
-    await canary.store([message('p0', { type: 'refunded' }), message('p1', { type: 'placed' })])
-    await canary.stop()
-    const old = await billing.started({
-      maxAttempts: 1,
-      handlers: { placed: (event) => Promise.reject(new Error(`${labelOf(event)} needs its refund`)) },
-    })
-    await inInbox(ends, 'resume', '--topic', 'orders')
-    await old.store([message('q1', { type: 'refunded' })])
-    await old.drain()
-    await old.stop()
-    const { stdout } = await ends.verify()
-    expect(stdout).toMatch(/skipped 1 event of type refunded that had a handler.* Deploy the handler again/)
-    const again = await billing.started({ handlers: { placed: effect, refunded: effect } })
-    await inInbox(ends, ...(/^ +inorder (replay .*)/m.exec(stdout)?.[1]?.split(' ') ?? []))
+    await ends.send('p0', { type: `'refunded'` })
+    await ends.send('p1')
+    await ends.deliver('p0 p1')
+    expect((await ends.verify()).stdout).toMatch(/deploy their handler, and run `replay --skipped` before the requeue/)
+    await ends.replica.stop()
+    const next = await ends.billing.started({ handlers: { placed: effect, refunded: effect } })
+    await inInbox(ends, 'replay', '--skipped')
     await inInbox(ends, 'requeue', '--all')
-    await again.drain()
-    expect((await billing.effects()).filter((label) => label !== 'q1')).toEqual(['p0', 'p1'])
+    await next.drain()
+    expect(await ends.billing.effects()).toEqual(['p0', 'p1'])
   })
 })
 

@@ -58,11 +58,10 @@ describe('the dashboard of an inbox', () => {
     onTestFinished(() => pages.close())
     const text = async (path: string, init?: RequestInit): Promise<string> =>
       (await (await pages.fetch(new Request(`http://localhost/${path}`, init))).text()).replaceAll(/<[^>]*>/g, '')
-    expect(await text('now')).toMatch(/skipped 1 event of type paid.*Skipped 1 /s)
     expect((await text('events?state=skipped')).match(/#\d+/g)).toEqual(['#1'])
     expect((await text('events?state=published')).match(/#\d+/g)).toEqual(['#2'])
     expect(await text('event?id=1')).toMatch(/had no effect.*Handle now/s)
-    expect(await text('key?topic=orders&key=a')).toContain('1 had no handler')
+    expect(await text('key?topic=orders&key=a')).toContain('1 ignored')
     const form = { method: 'POST', headers: { 'sec-fetch-site': 'same-origin' }, body: 'verb=skipped&id=1' }
     await text('action', form)
     await expect.poll(() => own.effects()).toEqual(['b1', 'a1'])

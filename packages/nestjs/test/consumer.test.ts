@@ -74,6 +74,18 @@ function secondPool({ options }: pg.Pool): pg.Pool {
   return pool
 }
 
+test.each<[string, Partial<Options>]>([
+  ['a handler of null', { handlers: { carts: null } }],
+  ['otherwise: null', { handlers: { orders: () => undefined }, otherwise: null }],
+])('forConsumer ignores events with %s, and the inbox stores them as skipped', async (_, ignoring) => {
+  const [pool, broker] = await Promise.all([shopPool(), brokerWith('first', 'second')])
+  const consumer = consumerModule({ ...optionsOf(pool, memoryReceiver(broker)), ...ignoring })
+  const application = await startApplication([consumer], [])
+  expect(await drained(application, broker)).toMatchObject({ handled: 0, failed: 0 })
+  const operator = application.get<Consumer>(consumerToken('shop')).operator({ actor: 'jane' })
+  expect((await operator.events({ skipped: true })).rows).toHaveLength(2)
+})
+
 describe('the services of a handler', () => {
   test.each<[string, (pool: pg.Pool) => pg.Pool, Partial<InorderConsumerOptions>, 'handlers' | 'otherwise', string[]]>([
     ['commit and roll back with it', (pool) => pool, {}, 'handlers', ['good']],

@@ -40,7 +40,11 @@ it.each<[string, Options, Record<string, object>]>([
       orders: { ...none, handled: 1, failed: 2, transactions: 3, lags: 1 },
     },
   ],
-  ['leave out skipped events', { handlers: { a: works } }, { a: { ...none, handled: 1, transactions: 1, lags: 1 } }],
+  [
+    'leave out skipped events',
+    { handlers: { a: works }, otherwise: null },
+    { a: { ...none, handled: 1, transactions: 1, lags: 1 } },
+  ],
   [
     'have one label for all types that go to otherwise',
     { handlers: {}, otherwise: works },
