@@ -163,13 +163,12 @@ describe('the definitions and the handlers', () => {
     expect(await order.invoices()).toEqual([{ total: 10, paid_at: null }])
   })
 
-  test('apply a payment after a newer producer has changed a type without a handler, and added a field', async () => {
+  test('apply a payment after a newer producer has changed an ignored type, and added a field', async () => {
     const order = await shop()
     await order.pool.query('insert into invoices values (7, 10)')
     await order.enqueue('order.placed', { id: 7, total: 'no longer a number' })
     await order.enqueue('order.paid', { id: 7, paidAt, currency: 'CHF' })
-    const { 'order.placed': _, ...handlers } = billing.handlers ?? {}
-    await order.consume({ ...billing, handlers })
+    await order.consume({ ...billing, handlers: { ...billing.handlers, 'order.placed': null } })
     expect(await order.invoices()).toEqual([{ total: 10, paid_at: paidAt }])
   })
 

@@ -1,6 +1,7 @@
 import { createRandom, deal, freshDatabase, type Random, startPostgres, takeBaseBackup } from '@inorder/harness'
 import { canStartBroker, startBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
+import { inorder } from '../../../packages/cli/test/terminal.ts'
 import { randomSeed } from '../chaos-options.ts'
 import { patience } from '../play.ts'
 import { allTypes, ConsumerFixture } from './consumer-fixture.ts'
@@ -105,7 +106,12 @@ async function playCampaign(route: Route, random: Random): Promise<void> {
       await billing.received(await shop.publish(random.below(20), 'order.refunded'))
       await eventually(() => expect(canary.counts().handled).toBeGreaterThan(0))
       await canary.stop()
-      expect(await recover('canary taken back')).toContain('replay')
+      await billing.received(await shop.publish(0, 'order.refunded'))
+      const env = { INORDER_CONSUMERS: `billing=${server.url()}` }
+      const status = async () => (await inorder(['status', '--consumer', 'billing'], { env })).stdout
+      await eventually(async () => expect(await status()).toMatch(/order\.refunded wait.*Deploy a version/s))
+      await billing.deploy({ types: allTypes })
+      expect(await recover('canary taken back')).toEqual([])
     },
     async () => {
       const ledger = await new ConsumerFixture(shop, { name: 'ledger', url: await freshDatabase(), route }).deploy()

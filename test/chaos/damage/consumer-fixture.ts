@@ -14,6 +14,8 @@ export interface Deployment {
   readonly topics?: readonly string[]
   /** The types that have a handler. */
   readonly types?: readonly string[]
+  /** Whether the types without a handler are ignored. Otherwise their events wait. */
+  readonly ignoresOthers?: boolean
   readonly queue?: string
   readonly group?: string
   readonly startAt?: 'now'
@@ -65,6 +67,7 @@ export class ConsumerFixture {
       client: fromPg(poolFor(url)),
       receiver: await route.receiver(topics, queue),
       handlers: Object.fromEntries(types.map((type) => [type, this.#apply])),
+      ...(this.deployment.ignoresOthers === true && { otherwise: null }),
       ...(group !== undefined && { group }),
       ...(startAt !== undefined && { startAt }),
       ...(maxBacklog !== undefined && { maxBacklog }),

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { inorder } from '../../../packages/cli/test/terminal.ts'
-import { allTypes, type ConsumerFixture } from './consumer-fixture.ts'
+import type { ConsumerFixture } from './consumer-fixture.ts'
 import type { ShopFixture } from './shop-fixture.ts'
 
 /** Kafka can report one loss for each of up to seven partitions. */
@@ -27,18 +27,16 @@ export async function followAdvice(shop: ShopFixture, consumer: ConsumerFixture)
     const verify = await run(`verify --consumer ${name} --grace 0 --limit 3`)
     const status = await run(`status --consumer ${name}`)
     if (verify.code === 0 && verify.text.includes(`${name}: verified:`) && /^healthy /m.test(status.text)) return done
-    const action = firstAdvice(verify.text + status.text, consumer)
+    const action = firstAdvice(verify.text + status.text, name)
     if (action === undefined || done.length === mostActions)
       throw new Error(`The advice of the tools did not bring ${name} back:\n${transcript}`)
-    if (action === 'deploy') await consumer.deploy({ types: allTypes })
-    else expect((await run(`${action} --yes`)).code, transcript).toBe(0)
+    expect((await run(`${action} --yes`)).code, transcript).toBe(0)
     done.push(action.replace(/ .*/, ''))
   }
 }
 
-/** Two pieces of advice are sentences and not commands: to deploy a handler, and to copy the history. */
-function firstAdvice(text: string, { deployment: { name, types = allTypes } }: ConsumerFixture): string | undefined {
-  if (types !== allTypes && /deploy[^.]* handler/i.test(text)) return 'deploy'
+/** The advice to copy the history is a sentence, and not a command. */
+function firstAdvice(text: string, name: string): string | undefined {
   const [, historyFrom] = /Later events of their keys are held[^]*? --published-from (\S+Z)/.exec(text) ?? []
   if (historyFrom !== undefined) return `repair --consumer ${name} --published-from ${historyFrom}`
   const [, command] = /^ +inorder ((?:repair|replay|requeue|discard) .*)/m.exec(text) ?? []

@@ -2,10 +2,10 @@ import { createRandom, type PostgresServer, startPostgres, takeBaseBackup } from
 import { type BrokerName, startBroker } from '@inorder/harness-brokers'
 import { expect } from 'vitest'
 import { inorder } from '../../../packages/cli/test/terminal.ts'
-import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
+import { ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
 import { damagesOf } from '../../chaos/damage/damages.ts'
 import { fanOut, type Route } from '../../chaos/damage/fan-out.ts'
-import { eventually, forThisTest, poolFor, ShopFixture, type Step } from '../../chaos/damage/shop-fixture.ts'
+import { forThisTest, poolFor, ShopFixture, type Step } from '../../chaos/damage/shop-fixture.ts'
 
 /** Every recipe begins with a running consumer that has handled some events. */
 export interface Production {
@@ -56,18 +56,6 @@ export async function loseMessages(production: Production): Promise<Step[]> {
   await billing.settle()
   expect(billing.refusals).toBeGreaterThan(0)
   return backlog
-}
-
-/** Returns the refunds that have had no effect. */
-export async function takeCanaryBack({ shop, billing }: Production): Promise<Step[]> {
-  const canary = await billing.addReplica(allTypes)
-  const refunds = await shop.publish(0, 'order.refunded')
-  await billing.received()
-  await eventually(() => expect(canary.counts().handled).toBeGreaterThan(0))
-  await canary.stop()
-  await billing.settle()
-  const effects = await billing.effects()
-  return refunds.filter((refund) => !effects.some(({ eventId }) => eventId === refund.eventId))
 }
 
 /** Creates a backlog in the inbox, as a slow consumer would have it. */

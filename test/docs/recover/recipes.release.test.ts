@@ -1,7 +1,7 @@
 import { freshDatabase } from '@inorder/harness'
 import { type BrokerName, canStartBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
-import { freshReports } from '../../../packages/core/test/support/fresh-reports.ts'
+import { inorder } from '../../../packages/cli/test/terminal.ts'
 import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
 import { moveGroupToEnd } from '../../chaos/damage/damages.ts'
 import { hasPositions } from '../../chaos/damage/fan-out.ts'
@@ -17,7 +17,6 @@ import {
   random,
   startProduction,
   startRoute,
-  takeCanaryBack,
 } from './production-fixture.ts'
 
 interface Recipe {
@@ -101,18 +100,17 @@ const recipes: Readonly<Record<string, Recipe>> = {
   'Take a canary back': {
     async follow(production) {
       const { shop, billing, commands } = production
-      await takeCanaryBack(production)
+      await billing.deploy({ ignoresOthers: true })
+      const canary = await billing.addReplica(allTypes)
+      await billing.received(await shop.publish(0, 'order.refunded'))
+      await canary.stop()
       await shop.publish(20)
       await billing.settle()
+      await billing.deploy({ ignoresOthers: false })
       await billing.deploy({ types: allTypes })
+      const inInbox = ['--consumer', `billing=${billing.deployment.url}`, '--yes']
+      expect(await inorder(['replay', '--skipped', '--type', 'order.refunded', ...inInbox])).toMatchObject({ code: 0 })
       await commands.next()
-    },
-  },
-  'If the handler will not come back': {
-    async follow(production) {
-      production.billing.unwanted.push(...(await takeCanaryBack(production)))
-      await freshReports(poolFor(production.billing.deployment.url), 'inbox_billing')
-      await production.commands.next()
     },
   },
   'Add a consumer that needs the history': {
