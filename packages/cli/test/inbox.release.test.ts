@@ -67,13 +67,14 @@ describe('the command line on an inbox', () => {
 })
 
 describe('a skipped event', () => {
-  it('is shown by why and events, and a replay of skipped events takes only it', async () => {
+  it('is shown by why and events, and the replay that why prints takes only it', async () => {
     await using own = await consumerFixture()
     const text = async (line: string): Promise<string> => textOf(await run(`${line} --schema inbox_billing`, own))
     await withSkipped(own)
-    expect(await text('why 1')).toMatch(/^skipped: It was skipped.*\nskipped, 0 attempts/s)
+    const why = await text('why 1')
+    expect(why).toMatch(/^skipped: It had no effect, because the consumer ignored its type.*\nskipped, 0 attempts/s)
     expect(await text('events --skipped')).toMatch(/^[^\n]*\n +1 +orders +a +paid +skipped[^\n]*\n$/)
-    await text('replay --skipped --type paid --yes')
+    await run(`${/^ +inorder (replay .*)/m.exec(why)?.[1] ?? ''} --yes`, own)
     await expect.poll(() => own.effects()).toEqual(['b1', 'a1'])
   })
 })
@@ -148,7 +149,7 @@ describe('migrate', () => {
     await own.pool.query(`delete from inbox_billing.migrations where name = 'inbox-0005'`)
     const url = `${own.url}?options=${encodeURIComponent('-c role=pg_read_all_data')}`
     const { code, stdout, stderr } = await inorder(['migrate', 'up', '--yes', '--consumer', 'billing', '--url', url])
-    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('owner')])
+    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('Migrate as that role')])
   })
 
   it('sql prints the statements of the consumer without a database, and nothing if no step is missing', async () => {
