@@ -1,6 +1,6 @@
 // Writers in SQL, Go and Java put ids of 64 bits into JSON as numbers, and a JavaScript number is exact only up to 2^53.
-import { inspect } from 'node:util'
-import { pointerStep } from '../contract/errors.ts'
+import { inspect, isDeepStrictEqual } from 'node:util'
+import { pointerStep, type Problem } from '../contract/errors.ts'
 import { type StandardSchema, validate, type Validation } from './standard-schema.ts'
 
 /** Returns false if every whole number of a JSON text is exact. Such a text needs no reviver, which makes the parser nine times slower. */
@@ -47,7 +47,7 @@ export async function validateWithLargeNumbers(schema: StandardSchema, json: str
   const payload = mapLargeNumbers(parseJson(json), '/payload', (value, path) => {
     large.set(path, value)
     const digits = digitsOf(value)
-    const isChanged = String(BigInt(value)) !== digits && shown.has(unsigned(BigInt(value)))
+    const isChanged = String(BigInt(value)) !== digits && shown.has(String(BigInt(value)).replace('-', ''))
     return isChanged || isAtOrBelow(path, refused) ? BigInt(digits) : value
   })
   const second = await validate(schema, payload)
@@ -61,17 +61,39 @@ export async function validateWithLargeNumbers(schema: StandardSchema, json: str
     }))
     return { kind: 'invalid', problems }
   }
-  const [kept, keptIfRounded] = [digitsIn(result), digitsIn(await validate(schema, JSON.parse(json)))]
-  const problems = [...large].flatMap(([path, value]) => {
-    const rounded = unsigned(Number(value))
-    return keptIfRounded.has(rounded) && !kept.has(rounded) && !kept.has(unsigned(value))
-      ? { path, message: tooLarge }
-      : []
-  })
+  const problems = await findDropped(schema, result === first ? parseJson(json) : payload, result.value)
   return problems.length === 0 ? result : { kind: 'invalid', problems }
 }
 
-const unsigned = (value: number | bigint): string => String(value).replace('-', '')
+/** A payload with more fields of BigInts than this has some of them tried together, so that the validations stay few. */
+const mostTrials = 16
+
+/** Lists the fields of BigInts that give the same result as an unusable value, but another result as numbers. */
+async function findDropped(schema: StandardSchema, payload: unknown, result: unknown): Promise<Problem[]> {
+  const fieldOf = (path: string): string => path.replace(/\/\d+(?=\/|$)/g, '/*')
+  const examples = new Map<string, string>()
+  mapLargeNumbers(payload, '/payload', (value, path) => {
+    if (typeof value === 'bigint') examples.getOrInsert(fieldOf(path), path)
+    return value
+  })
+  const problems: Problem[] = []
+  for (const trial of Map.groupBy(examples, (_, index) => index % mostTrials).values()) {
+    const fields = new Map(trial)
+    const resultWith = async (replace: (value: bigint) => unknown): Promise<'same' | 'other' | 'none'> => {
+      const changed = mapLargeNumbers(payload, '/payload', (value, path) =>
+        typeof value === 'bigint' && fields.has(fieldOf(path)) ? replace(value) : value,
+      )
+      const validation = await validate(schema, changed)
+      if (validation.kind !== 'valid') return 'none'
+      return isDeepStrictEqual(validation.value, result) ? 'same' : 'other'
+    }
+    const isUnused = async (): Promise<boolean> => (await resultWith(() => Object.create(null))) === 'same'
+    // The second look rules out a result that has changed by itself, such as one with the current time.
+    if ((await isUnused()) && (await resultWith(Number)) === 'other' && (await isUnused()))
+      problems.push(...fields.values().map((path) => ({ path, message: tooLarge })))
+  }
+  return problems
+}
 
 /** Returns the long runs of digits that the result of a schema shows, in whatever objects, maps or texts it has put them. */
 function digitsIn(validation: Validation): Set<string> {
@@ -83,7 +105,7 @@ function isAtOrBelow(path: string, fields: ReadonlySet<string>): boolean {
   return path !== '' && (fields.has(path) || isAtOrBelow(path.slice(0, path.lastIndexOf('/')), fields))
 }
 
-/** Replaces each whole number above 2^53 of a parsed value in its place. `path` is the JSON Pointer of the value. */
+/** Returns a copy of a parsed value, in which each whole number above 2^53 is replaced. `path` is the JSON Pointer of the value. */
 function mapLargeNumbers(
   value: unknown,
   path: string,
@@ -91,8 +113,9 @@ function mapLargeNumbers(
 ): unknown {
   if (typeof value === 'bigint' || (Number.isInteger(value) && !Number.isSafeInteger(value)))
     return replace(value as number | bigint, path)
-  if (typeof value === 'object' && value !== null)
-    for (const [name, member] of Object.entries(value))
-      Reflect.set(value, name, mapLargeNumbers(member, `${path}/${pointerStep(name)}`, replace))
-  return value
+  if (typeof value !== 'object' || value === null) return value
+  const mapped = (member: unknown, name: string | number): unknown =>
+    mapLargeNumbers(member, `${path}/${pointerStep(String(name))}`, replace)
+  if (Array.isArray(value)) return value.map(mapped)
+  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, mapped(member, name)]))
 }

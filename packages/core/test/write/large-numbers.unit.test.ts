@@ -78,6 +78,39 @@ it.each(tolerant)('a schema with %s refuses an id that it would drop', async (_,
   await expect(decode(schema, `{"at":${rounded}}`)).rejects.toThrow('/payload/at is too large')
 })
 
+it.each<[string, StandardSchema, string]>([
+  ['has more than 21 digits', z.number().catch(0), '1234567890123456789012'],
+  [
+    'it would turn into a date',
+    z
+      .number()
+      .transform((ns) => new Date(ns / 1e6))
+      .nullable()
+      .catch(null),
+    rounded,
+  ],
+  ['it tests for its type', z.unknown().transform((ns) => (typeof ns === 'number' ? ns / 1e6 : null)), rounded],
+])(
+  'a schema refuses a number that it would drop, also one that %s or that another field keeps',
+  async (_, at, digits) => {
+    await expect(
+      decode(z.object({ id: z.coerce.string(), at }), `{"id":${digits},"at":${digits}}`),
+    ).rejects.toMatchObject({
+      problems: [{ path: '/payload/at', message: expect.stringContaining('too large') as string }],
+    })
+  },
+)
+
+it('a schema may keep only a part of an id, or add a value that changes with each call', async () => {
+  const shard = z.coerce.bigint().transform((id) => id % 3n)
+  for (let id = BigInt(rounded); id < BigInt(rounded) + 3n; id++) expect(await decode(shard, String(id))).toBe(id % 3n)
+  for (let calls = 0; calls < 6; calls++) {
+    let ticks = calls
+    const schema = z.object({ at: z.number().default(() => Math.floor(ticks++ / 6)) })
+    expect(await decode(schema, `{"id":${rounded}}`)).toHaveProperty('at')
+  }
+})
+
 it('a schema that turns a number from JavaScript into a BigInt itself gets the number', async () => {
   expect(await decode(z.number().transform(BigInt), String(2 ** 60))).toBe(2n ** 60n)
 })
