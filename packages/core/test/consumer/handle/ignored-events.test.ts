@@ -87,6 +87,25 @@ describe.each(Object.entries(ways))('an event that is ignored %s', (_, receive) 
   })
 })
 
+it.each([{ topic: 'orders' }, { topic: 'orders', key: 'a' }])(
+  'an ignored event is not skipped while %j is paused, so a handler that comes during the pause gets it in order',
+  async (paused) => {
+    await using fixture = await consumerFixture()
+    const first = await fixture.started(waiting)
+    await first.operator(jane).pause(paused, { reason: 'a deployment' })
+    await first.store([paid('a1'), paid('b1')])
+    await first.stop()
+    const second = await fixture.started(ignoring)
+    await second.store([paid('a2'), placed('a3')])
+    await second.drain()
+    await second.stop()
+    const third = await fixture.started(handling)
+    await third.operator(jane).resume(paused)
+    await third.drain()
+    expect((await fixture.effects()).filter((label) => label !== 'b1')).toEqual(['a1', 'a2', 'a3'])
+  },
+)
+
 describe('a skipped event', () => {
   async function withSkips(fixture: ConsumerFixture, options: Options = { ...waiting, otherwise: null }) {
     const old = await fixture.started({ ...options, leaseMs: 1500 })
