@@ -83,7 +83,9 @@ describe('an event whose type the definitions lack', () => {
       (await overview({ client: fromPg(fixture.pool), schema: 'inbox_billing' })).verdict.problems
     await expect.poll(async () => JSON.stringify(await problems())).toMatch(advice)
     expect(await problems()).toMatchObject([{ sentence: expect.stringContaining('of type charged wait') as string }])
-    expect(JSON.stringify(await replica.operator({ actor: 'jane' }).why({ id: '1' }))).toMatch(advice)
+    expect(JSON.stringify(await replica.operator({ actor: 'jane' }).why({ id: '1' }))).toMatch(
+      /no handler for events of type charged\..*or a handler of null/,
+    )
     expect(lines.filter((line) => advice.test(line))).toHaveLength(1)
     expect(lines.join()).not.toContain('until it is back')
   })

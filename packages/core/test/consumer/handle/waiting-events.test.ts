@@ -70,6 +70,16 @@ describe('an event without a handler', () => {
     await expect.poll(headline).toContain('of type charged, type refunded wait')
   })
 
+  it('is named by why, also if another key waits at another type', async () => {
+    await using fixture = await consumerFixture()
+    const replica = await fixture.started({ handlers: { moved: effect }, leaseMs: 1500 })
+    await replica.store(typed({ a1: 'refunded', b1: 'charged' }))
+    const operator = replica.operator({ actor: 'jane' })
+    const answers = () => Promise.all(['1', '2'].map(async (id) => (await operator.why({ id })).sentence))
+    const both = expect.stringContaining('no handler for events of type charged, type refunded.') as string
+    await expect.poll(answers).toEqual([both, both])
+  })
+
   it('is recognised by the same rule in SQL', async () => {
     await using fixture = await consumerFixture()
     await fixture.started({ leaseMs: 600_000 })
