@@ -170,7 +170,7 @@ test('inorder health returns an exit code for probes', async () => {
   expect(await cli('health', '--group', 'others')).toMatchObject({ code: 1 })
   expect(await cli('--schema', 'elsewhere', 'health')).toMatchObject({
     code: 1,
-    stdout: 'not healthy: the schema is missing, relays alive: 0\n',
+    stdout: 'not healthy: the schema is missing\n',
   })
   expect(await inorder(['--url', 'postgres://127.0.0.1:1/x', 'health'])).toMatchObject({ code: 3, stdout: '' })
 })
