@@ -153,19 +153,52 @@ describe('if a transaction enqueues first and commits last', () => {
     expect(await stored(fixture)).toEqual(['2 quick', '3 slow'])
   })
 
-  it('a restored row that has its xid by chance keeps its id', async () => {
+  it('its event with its own created_at stays behind the event that it has enqueued before', async () => {
     const fixture = await shop()
     const slow = await fixture.begin()
-    await insert(slow, 'slow')
+    await fixture.enqueue7(slow, 'first')
+    await slow.query(
+      `insert into outbox.events (topic, key, payload, created_at) values ('orders', '7', 'second', clock_timestamp())`,
+    )
+    await fixture.enqueue({ key: '7', payload: 'quick' })
+    await slow.query('commit')
+    expect(await published(fixture)).toEqual(['quick', 'first', 'second'])
+  })
+
+  it.each([
+    ['the usual plan', ''],
+    ['a plan that meets them in another order', 'set local enable_nestloop = off; set local enable_indexscan = off'],
+  ])('the events of its large import keep their order with %s', async (_, settings) => {
+    const fixture = await shop()
+    await insertEvents(fixture.pool, 5000, { key: `'8'` })
+    await fixture.pool.query('analyze outbox.events')
+    const slow = await fixture.begin(`begin; ${settings}`)
+    await slow.query(`insert into outbox.events (topic, key, payload) select 'orders', '7', n::text::bytea from generate_series(1, 300) n;
+      update outbox.events set type = 'stored later' where id % 2 = 1`)
+    await fixture.enqueue({ key: '7', payload: 'quick' })
+    await slow.query('commit')
+    const rows = (await stored(fixture)).slice(5000)
+    expect(rows.map((row) => row.split(' ')[1])).toEqual([
+      'quick',
+      ...Array.from({ length: 300 }, (_, n) => `${n + 1}`),
+    ])
+    expect(rows.at(-1)).toBe(settings === '' ? '5601 300' : '5901 300')
+  })
+
+  it('a restored row that has its xid by chance keeps its id, before the events that move', async () => {
+    const fixture = await shop()
+    const slow = await fixture.begin()
+    await insert(slow, 'other key', '8')
     const { rows } = await slow.query<{ xid: string }>('select pg_current_xact_id()::text xid')
     await insertEvents(fixture.pool, 1, {
       key: `'7'`,
       xid: `'${rows[0]?.xid ?? ''}'::xid8`,
       created_at: `'2020-01-01'`,
     })
+    await insert(slow, 'slow')
     await fixture.enqueue({ key: '7', payload: 'quick' })
     await slow.query('commit')
-    expect(await stored(fixture)).toEqual(['2 1', '3 quick', '4 slow'])
+    expect(await stored(fixture)).toEqual(['1 other key', '2 1', '4 quick', '5 slow'])
   })
 
   it('its commit needs no temporary file, however many events of other keys were written meanwhile', async () => {
