@@ -82,7 +82,10 @@ describe.skipIf(!available('rabbitmq'))('the requests on the page lead to a paid
   })
 })
 
-test('the tests of the handlers pass', async () => {
-  const { how, stdout } = await (await start('handlers.test.ts')).end
-  expect([how, stdout]).toEqual([0, expect.stringContaining('pass 2')])
+test.each([
+  ['handlers.test.ts', 'pass 2'],
+  ['routes.test.ts', 'pass 1'],
+])('the tests of %s pass', async (file, passed) => {
+  const { how, stdout } = await (await start(file)).end
+  expect([how, stdout]).toEqual([0, expect.stringContaining(passed)])
 })

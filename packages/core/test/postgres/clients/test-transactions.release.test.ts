@@ -13,7 +13,7 @@ import { DataSource } from 'typeorm'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createConsumer } from '../../../src/entries/consumer.ts'
 import { findOutboxes } from '../../../src/entries/many.ts'
-import { deliver } from '../../../src/entries/testing.ts'
+import { deliver, enqueued } from '../../../src/entries/testing.ts'
 import {
   createOutbox,
   fromDrizzle,
@@ -69,7 +69,9 @@ it.each<[string, (pool: pg.Pool) => Client | Promise<Client>]>([
   testTransaction.start()
   try {
     const pool = openPool()
-    await enqueueAndWake(await open(pool))
+    const client = await open(pool)
+    await enqueueAndWake(client)
+    expect(await enqueued(createOutbox({ client }))).toMatchObject([event])
     await pool.query('insert into orders values (1)')
     expect(await counts(pool)).toEqual({ orders: 1, events: 1 })
   } finally {
@@ -169,6 +171,7 @@ describe.each(Object.entries(transactions))('a client that is made from a transa
   it('enqueues and delivers in that transaction', async () => {
     await inTransaction(async (client, run) => {
       await enqueueAndWake(client)
+      expect(await enqueued(createOutbox({ client }))).toMatchObject([event])
       await deliver({ client, handlers: { orders: () => undefined } }, event)
       await run('insert into orders values (1)')
       expect(await counts()).toEqual({ orders: 0, events: 0 })

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { z } from 'zod'
+import { enqueued } from '../../../src/entries/testing.ts'
 import { createOutbox, defineEvents } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { event, type Features, type OpenLibrary, openShop, type Shop } from './library.ts'
@@ -57,6 +58,15 @@ export function transactionPromises(open: OpenLibrary, { savepoints, isUnguarded
     await begin(cancel)
     await begin(cancel)
     expect([results, await shop.take()]).toEqual([[true, true, false], { orders: 0, events: 0 }])
+  })
+
+  it.each(ways)('a test can read what was enqueued in %s, before and after its commit', async (_, begin) => {
+    await begin(async (tx) => {
+      await shop.outbox.enqueue(tx, event)
+      expect(await enqueued(shop.outbox, { key: event.key }, tx)).toMatchObject([event])
+    })
+    expect(await enqueued(shop.outbox)).toMatchObject([event])
+    await shop.take()
   })
 
   it('concurrent calls in one transaction are all written', async () => {
