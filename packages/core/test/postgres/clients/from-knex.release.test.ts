@@ -1,31 +1,9 @@
-import knexFactory, { type Knex } from 'knex'
+import type { Knex } from 'knex'
 import { describe, expect, it } from 'vitest'
-import { fromKnex } from '../../../src/index.ts'
 import { clientPromises } from './client-promises.ts'
 import { cursorPromises } from './cursor-promises.ts'
-import { event, type Library, openShop } from './library.ts'
-
-const inside = (tx: unknown): Knex.Transaction => tx as Knex.Transaction
-
-function open(url: string, max: number, postProcessResponse?: (result: unknown) => unknown): Promise<Library> {
-  const knex = knexFactory({
-    client: 'pg',
-    connection: url,
-    pool: { min: 0, max },
-    // It reports each connection that it finds ended.
-    log: { warn: () => undefined },
-    ...(postProcessResponse === undefined ? {} : { postProcessResponse }),
-  })
-  return Promise.resolve({
-    client: fromKnex(knex),
-    db: knex,
-    begin: (work) => knex.transaction((trx) => work(trx)),
-    insertOrder: (tx, id) => inside(tx)('orders').insert({ id }),
-    run: (tx, text) => inside(tx).raw(text),
-    outside: { knex: ['NOT_A_TRANSACTION', knex], 'a query builder': ['NOT_A_TRANSACTION', knex('orders')] },
-    close: () => knex.destroy(),
-  })
-}
+import { inside, open, savepoints } from './knex-library.ts'
+import { event, openShop } from './library.ts'
 
 /** Renames columns as the usual helper does, which takes any row for an object. */
 function camelCased(result: unknown): unknown {
@@ -38,7 +16,7 @@ clientPromises(
   {
     sessions: 'own',
     openStream: (tx) => inside(tx).raw('select generate_series(1, 5000)').stream()[Symbol.asyncIterator]().next(),
-    savepoints: (tx, work) => inside(tx).transaction((inner) => work(inner)),
+    savepoints,
     ends: { committed: (tx) => inside(tx).commit(), undone: (tx) => inside(tx).rollback() },
     lazyInsert: (tx, id) => inside(tx)('orders').insert({ id }),
     isUnguarded: true,

@@ -1,52 +1,18 @@
-import postgres, { type PostgresOptionsBase } from '@prisma/orm-postgres/runtime'
-import { describe, expect, expectTypeOf, it } from 'vitest'
-import { fromPg, fromPrisma, type TransactionFor } from '../../../src/index.ts'
+import { describe, expect, it } from 'vitest'
 import { gate } from '../../support/gate.ts'
 import { clientPromises } from './client-promises.ts'
 import { cursorPromises } from './cursor-promises.ts'
-import { consume, event, type OpenLibrary, openShop, orderIds, patientPool } from './library.ts'
-import { contract } from './prisma-8-contract.ts'
-
-type Transaction = Parameters<Parameters<ReturnType<typeof postgres<typeof contract>>['transaction']>[0]>[0]
-
-const inside = (tx: unknown): Transaction => tx as Transaction
-const raw = (tx: unknown, text: string) => inside(tx).raw.sql(Object.assign([text], { raw: [text] }))
-
-function opener(options: PostgresOptionsBase = {}, pools: 'separate' | 'shared' = 'separate'): OpenLibrary {
-  return (url, max) => {
-    const pool = patientPool(url, max)
-    const db = postgres({
-      contract,
-      ...(pools === 'shared' ? { pg: pool } : { url, poolOptions: { max } }),
-      ...options,
-    })
-    const client = fromPrisma(db, fromPg(pool))
-    expectTypeOf<TransactionFor<typeof client>>().toEqualTypeOf<Transaction>()
-    expectTypeOf(db).not.toExtend<Parameters<typeof client.session>[0]>()
-    return Promise.resolve({
-      client,
-      alone: fromPrisma(db),
-      db,
-      begin: (work) => db.transaction(work),
-      insertOrder: (tx, id) => inside(tx).orm.public.Order.create({ id: BigInt(id) }),
-      run: async (tx, text) => inside(tx).query(raw(tx, text).affectedCount().build()),
-      outside: { db: ['NOT_A_TRANSACTION', db] },
-      async close() {
-        await db.close()
-        await pool.end()
-      },
-    })
-  }
-}
+import { consume, event, openShop, orderIds } from './library.ts'
+import { inside, opener, savepoints, withHook } from './prisma-8-library.ts'
 
 clientPromises(
   'Prisma 8',
   {
     sessions: 'lent',
-    withHook: (hook) => opener({ middleware: [{ name: 'hook', beforeEncode: () => hook().then(() => undefined) }] }),
+    withHook,
     isUnguarded: true,
     refusesDuringSavepoint: true,
-    savepoints: (tx, work) => inside(tx).transaction(work),
+    savepoints,
     lazyInsert: (tx, id) => inside(tx).orm.public.Order.createAll([{ id: BigInt(id) }]),
     failsAtCommit: [
       (tx) => new Promise<void>((entered) => void inside(tx).transaction(() => new Promise(() => entered()))),

@@ -1,50 +1,21 @@
-import 'reflect-metadata'
 import type pg from 'pg'
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { fromTypeOrm } from '../../../src/index.ts'
 import { clientPromises } from './client-promises.ts'
-import { event, type Library, openShop, orderIds, type Shop } from './library.ts'
+import { event, openShop, orderIds, type Shop } from './library.ts'
+import { inside, open, savepoints, withHook } from './typeorm-library.ts'
 
-const inside = (tx: unknown): EntityManager => tx as EntityManager
 const runnerOf = (tx: unknown): QueryRunner => (tx as { queryRunner: QueryRunner }).queryRunner
-
-async function open(url: string, max: number): Promise<Library & { readonly db: DataSource }> {
-  const extra = { max }
-  const db = new DataSource({ type: 'postgres', url, extra, poolErrorHandler: () => undefined })
-  await db.initialize()
-  const runner = db.createQueryRunner()
-  return {
-    client: fromTypeOrm(db),
-    db,
-    begin: (work) => db.transaction((manager) => work(manager)),
-    insertOrder: (tx, id) => inside(tx).query('insert into orders values ($1)', [id]),
-    run: (tx, text) => inside(tx).query(text),
-    outside: {
-      'the data source': ['NOT_A_TRANSACTION', db],
-      'its entity manager': ['NOT_A_TRANSACTION', db.manager],
-      'a query runner': ['NOT_IN_TRANSACTION', runner],
-      'the entity manager of a query runner': ['NOT_IN_TRANSACTION', runner.manager],
-    },
-    async close() {
-      await runner.release()
-      await db.destroy()
-    },
-  }
-}
 
 clientPromises(
   'TypeORM',
   {
     sessions: 'own',
-    withHook: (hook) => async (url, max) => {
-      const library = await open(url, max)
-      library.db.subscribers.push({ beforeQuery: hook })
-      return library
-    },
+    withHook,
     openStream: async (tx) =>
       (await runnerOf(tx).stream('select generate_series(1, 5000)'))[Symbol.asyncIterator]().next(),
-    savepoints: (tx, work) => inside(tx).transaction((inner) => work(inner)),
+    savepoints,
     ends: {
       committed: (tx) => runnerOf(tx).commitTransaction(),
       undone: (tx) => runnerOf(tx).rollbackTransaction(),
@@ -164,15 +135,4 @@ it('TypeORM: a wrapper of the application that repeats a failed transaction keep
   })
   const { master: pool } = (library.db as DataSource).driver as unknown as { master: pg.Pool }
   expect([await orderIds(shop), pool.totalCount - pool.idleCount]).toEqual([[2], 0])
-})
-
-it('without a hook, overlapping calls of enqueue are sent before a later savepoint of TypeORM', async () => {
-  await using shop = await openShop(open)
-  await (shop.library.db as DataSource).transaction((manager) =>
-    Promise.allSettled([
-      ...[1, 2, 3].map(() => shop.outbox.enqueue(manager, event)),
-      manager.transaction((inner) => inner.query('select 1').then(() => Promise.reject(new Error('optional')))),
-    ]),
-  )
-  expect(await shop.take()).toMatchObject({ events: 3 })
 })

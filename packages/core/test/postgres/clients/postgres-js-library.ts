@@ -13,6 +13,9 @@ export const postgresJsMajors = [
 
 export const inside = (tx: unknown): Postgres.TransactionSql => tx as Postgres.TransactionSql
 
+export const savepoints = (tx: unknown, work: (tx: unknown) => Promise<void>): Promise<unknown> =>
+  inside(tx).savepoint((inner) => work(inner))
+
 /** Opens version 3 or 4 of postgres.js. */
 export function postgresJsLibrary(postgres: typeof Postgres, options: { prepare?: boolean } = {}): OpenLibrary {
   return (url, max) => {
