@@ -1,6 +1,7 @@
 // Writers in SQL, Go and Java put ids of 64 bits into JSON as numbers, and a JavaScript number is exact only up to 2^53.
 import { inspect } from 'node:util'
 import { pointerStep } from '../contract/errors.ts'
+import { settled, type Steps } from '../kit/without-pause.ts'
 import { type StandardSchema, validate, type Validation } from './standard-schema.ts'
 
 /** Returns false if every whole number of a JSON text is exact. Such a text needs no reviver, which makes the parser nine times slower. */
@@ -39,8 +40,8 @@ const tooLarge = 'is too large for a JavaScript number; read it with z.coerce.st
  *   `z.number().catch(0)`, would then drop the numbers that JavaScript has written.
  * - For the same reason, a payload is refused if the schema drops a BigInt in whose place it would have kept a number.
  */
-export async function validateWithLargeNumbers(schema: StandardSchema, json: string): Promise<Validation> {
-  const first = await validate(schema, parseJson(json))
+export function* validateWithLargeNumbers(schema: StandardSchema, json: string): Steps<Validation> {
+  const first = yield* settled(validate(schema, parseJson(json)))
   const refused = new Set(first.kind === 'invalid' ? first.problems.map(({ path }) => path) : [])
   const shown = digitsIn(first)
   const large = new Map<string, number | bigint>()
@@ -50,7 +51,7 @@ export async function validateWithLargeNumbers(schema: StandardSchema, json: str
     const isChanged = String(BigInt(value)) !== digits && shown.has(unsigned(BigInt(value)))
     return isChanged || isAtOrBelow(path, refused) ? BigInt(digits) : value
   })
-  const second = await validate(schema, payload)
+  const second = yield* settled(validate(schema, payload))
   // A schema such as `z.number().transform(BigInt)` takes only the number.
   const result = second.kind !== 'valid' && first.kind === 'valid' ? first : second
   if (result.kind === 'threw') return result
@@ -61,7 +62,7 @@ export async function validateWithLargeNumbers(schema: StandardSchema, json: str
     }))
     return { kind: 'invalid', problems }
   }
-  const [kept, keptIfRounded] = [digitsIn(result), digitsIn(await validate(schema, JSON.parse(json)))]
+  const [kept, keptIfRounded] = [digitsIn(result), digitsIn(yield* settled(validate(schema, JSON.parse(json))))]
   const problems = [...large].flatMap(([path, value]) => {
     const rounded = unsigned(Number(value))
     return keptIfRounded.has(rounded) && !kept.has(rounded) && !kept.has(unsigned(value))

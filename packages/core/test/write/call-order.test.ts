@@ -5,7 +5,7 @@ import { createOutbox, defineEvents, fromPg } from '../../src/index.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 import { gate } from '../support/gate.ts'
 
-// transaction-promises.ts and overlap-promises.ts test overlapping calls with each database library.
+// The folder fate/, transaction-promises.ts and overlap-promises.ts test overlapping calls with each database library.
 
 const pool = new pg.Pool({ connectionString: await freshOutbox(), max: 1 })
 const client = fromPg(pool)
@@ -74,6 +74,18 @@ describe('a schema that hangs', () => {
     expect(await keys()).toEqual(['next'])
     expect(refusal).toMatchObject({ code: 'NOT_IN_TRANSACTION' })
   })
+})
+
+it("the application's own transaction can commit after an asynchronous schema has refused an event", async () => {
+  const schema = z.string().refine((payload) => Promise.resolve(payload === 'valid'))
+  await using outbox = createOutbox({ client, events: defineEvents({ orders: { key: String, schema } }) })
+  const tx = await pool.connect()
+  await tx.query('begin')
+  const refusal = await outbox.enqueue(tx, { type: 'orders', payload: 'invalid' }).catch((error: unknown) => error)
+  await outbox.enqueue(tx, { type: 'orders', payload: 'valid' })
+  await tx.query('commit').finally(() => tx.release())
+  expect(refusal).toMatchObject({ code: 'EVENT_INVALID' })
+  expect(await keys()).toEqual(['valid'])
 })
 
 it('a call that needs several statements keeps all its events before those of the next call', async () => {

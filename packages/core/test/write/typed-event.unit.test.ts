@@ -16,7 +16,7 @@ async function written(input: Partial<EventInput>, registry: EventRegistry = sho
 }
 
 async function refused(input: object, registry: EventRegistry = shop, with_ = limits): Promise<OutboxError> {
-  return checkEvents([input as EventInput], with_, registry).then(
+  return Promise.try(checkEvents, [input as EventInput], with_, registry).then(
     () => expect.fail('it was not refused'),
     (error: unknown) => error as OutboxError,
   )
@@ -100,7 +100,8 @@ describe('an event of a registry', () => {
 
   it('is refused with all others of its call, each by its position', async () => {
     const good = { type: 'order.placed', payload: { id: 'a' } }
-    const error: OutboxError = await checkEvents(
+    const error: OutboxError = await Promise.try(
+      checkEvents,
       [good, { type: 'nope' }, good, { type: 'order.placed', payload: { id: 1 } }] as never,
       limits,
       shop,

@@ -63,8 +63,6 @@ export function stateParameter(driver: PgDriver): { wasSent: boolean; toPostgres
 }
 
 /** This is module state, because all outboxes and consumers of a pool use the same connections. */
-const boundariesOf = new WeakMap<object, number>()
-
 const transactionsOf = new WeakMap<object, { current: object }>()
 
 /**
@@ -93,13 +91,20 @@ export function currentTransactionOn(
  * Returns a number that rises whenever the connection begins or ends a transaction. Unlike `currentTransactionOn`, it also changes at
  * `ROLLBACK TO SAVEPOINT`, because that rollback can undo a handler's claim.
  */
-export function countBoundaries({ connection }: PgDriver): number {
-  if (!boundariesOf.has(connection)) {
-    let count = 0
-    boundariesOf.set(connection, count)
-    connection.on('commandComplete', ({ text }: { readonly text: string }) => {
-      if (/^(BEGIN|START|COMMIT|ROLLBACK)/.test(text)) boundariesOf.set(connection, ++count)
+export const countBoundaries: (driver: PgDriver) => number = commandCounter(/^(BEGIN|START|COMMIT|ROLLBACK)/)
+
+/** Returns a number that rises whenever a savepoint of the connection begins or ends. */
+export const countSavepointBounds: (driver: PgDriver) => number = commandCounter(/^(SAVEPOINT|RELEASE|ROLLBACK)/)
+
+/** The count for a connection begins when it is first asked for. */
+function commandCounter(tags: RegExp): (driver: PgDriver) => number {
+  const counts = new WeakMap<object, number>()
+  return ({ connection }) =>
+    counts.getOrInsertComputed(connection, () => {
+      let count = 0
+      connection.on('commandComplete', ({ text }: { readonly text: string }) => {
+        if (tags.test(text)) counts.set(connection, ++count)
+      })
+      return count
     })
-  }
-  return boundariesOf.get(connection) ?? 0
 }

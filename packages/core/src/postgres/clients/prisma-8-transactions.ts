@@ -1,7 +1,7 @@
 import { OutboxError } from '../../contract/errors.ts'
 import type { SqlClient } from '../../contract/sql-client.ts'
 import { guardPrisma8, Statements } from './guard-prisma-8.ts'
-import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
+import { refuseSwallowed, type TextQuery, unorderedSession } from './guarded-session.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
 import { type Calls, hasCode, notATransaction, notInTransaction } from './refusals.ts'
 
@@ -30,7 +30,7 @@ export const prisma8Transactions: Pick<SqlClient<Prisma8Transaction, Prisma8Db>,
     if (invalidated === undefined) throw notATransaction(calls, 'db itself, whose statements run on any connection')
     if (invalidated) throw notInTransaction(calls)
     // Prisma awaits the application's middleware.
-    return { ...guardedSession(textQuery(tx), calls), sendsInOrder: false, currentTransaction: () => contextOf(tx) }
+    return { ...unorderedSession(textQuery(tx), calls), currentTransaction: () => contextOf(tx) }
   },
   transaction(db, work) {
     const statements = new Statements()
