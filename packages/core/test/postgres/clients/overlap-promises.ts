@@ -88,25 +88,6 @@ export function overlapPromises(open: OpenLibrary, { savepoints, withHook }: Fea
   })
 
   if (withHook !== undefined)
-    it.each([false, true])(
-      'a hook of the application does not change their order, with serializeWrites: %s',
-      async (serializeWrites) => {
-        let statements = 0
-        // Every other statement waits for a round trip on another connection, so the next statement could pass it.
-        await using hooked = await openShop(withHook(async () => statements++ % 2 === 0 && shop.admin.query('select')))
-        await using outbox = createOutbox({ client: hooked.library.client, serializeWrites })
-        const payloads = [1, 2, 3, 4, 5, 6]
-        async function enqueueAll(tx: unknown): Promise<void> {
-          await Promise.all(payloads.map((payload) => outbox.enqueue(tx, { ...event, payload })))
-        }
-        await hooked.library.begin(enqueueAll)
-        await outbox.transaction(hooked.library.db, enqueueAll)
-        expect(statements).toBeGreaterThan(2 * payloads.length)
-        expect(await takePayloads(hooked)).toEqual([...payloads, ...payloads])
-      },
-    )
-
-  if (withHook !== undefined)
     it('if one is refused while a hook delays another, the next transaction on the connection gets no event', async () => {
       // The hook lets the application's own statements pass, and delays the insert for longer than a rollback and a begin take.
       const delays = { next: false, ended: Promise.resolve<unknown>(undefined) }

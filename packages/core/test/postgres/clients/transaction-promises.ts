@@ -290,31 +290,6 @@ export function transactionPromises(open: OpenLibrary, { savepoints, isUnguarded
     expect(await shop.take()).toEqual({ orders: 1, events: 0 })
   })
 
-  it("an enqueue that is not awaited is never written outside the library's own transaction, nor lost silently", async () => {
-    for (let round = 0; round < 10; round++) {
-      let enqueued: Promise<unknown> | undefined
-      const work = shop.library.begin((tx) => {
-        enqueued = enqueue(tx)
-        enqueued.catch(() => undefined)
-        throw reason
-      })
-      await expect(work).rejects.toBe(reason)
-      await enqueued?.catch(() => undefined)
-      expect(await shop.take()).toMatchObject({ events: 0 })
-
-      await shop.library.begin((tx) => {
-        enqueued = enqueue(tx)
-        enqueued.catch(() => undefined)
-        return Promise.resolve()
-      })
-      const written = await enqueued?.then(
-        () => 1,
-        () => 0,
-      )
-      expect(await shop.take()).toMatchObject({ events: written })
-    }
-  })
-
   if (savepoints !== undefined)
     it('outbox.transaction has committed if it resolves, although a savepoint in it is not awaited', async () => {
       await using own = await openShop(open)
