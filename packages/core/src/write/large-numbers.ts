@@ -1,7 +1,7 @@
 // Writers in SQL, Go and Java put ids of 64 bits into JSON as numbers, and a JavaScript number is exact only up to 2^53.
 import { inspect } from 'node:util'
 import { pointerStep } from '../contract/errors.ts'
-import { settled, type Steps } from '../kit/without-pause.ts'
+import { settled, type Pausable } from '../kit/without-pause.ts'
 import { type StandardSchema, validate, type Validation } from './standard-schema.ts'
 
 /** Returns false if every whole number of a JSON text is exact. Such a text needs no reviver, which makes the parser nine times slower. */
@@ -40,7 +40,7 @@ const tooLarge = 'is too large for a JavaScript number; read it with z.coerce.st
  *   `z.number().catch(0)`, would then drop the numbers that JavaScript has written.
  * - For the same reason, a payload is refused if the schema drops a BigInt in whose place it would have kept a number.
  */
-export function* validateWithLargeNumbers(schema: StandardSchema, json: string): Steps<Validation> {
+export function* validateWithLargeNumbers(schema: StandardSchema, json: string): Pausable<Validation> {
   const first = yield* settled(validate(schema, parseJson(json)))
   const refused = new Set(first.kind === 'invalid' ? first.problems.map(({ path }) => path) : [])
   const shown = digitsIn(first)

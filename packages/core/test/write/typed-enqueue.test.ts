@@ -67,7 +67,7 @@ describe('with a registry', () => {
     expect(await rows()).toEqual(before)
   })
 
-  it('a transaction that ends while a schema validates gets no event, and none is written outside it', async () => {
+  it('a commit fails while a schema validates, and no event is written outside the transaction', async () => {
     const { opened, open } = gate()
     const slow = z.string().refine(async () => {
       await opened
@@ -80,7 +80,7 @@ describe('with a registry', () => {
     const client = await pool.connect()
     await client.query('begin')
     const enqueued = slowly.enqueue(client, { type: 'slow', payload: 'x' })
-    await client.query('commit')
+    await expect(client.query('commit')).rejects.toThrow('a call of enqueue had not ended')
     open()
     await expect(enqueued).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
     client.release()
