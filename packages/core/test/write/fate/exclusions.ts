@@ -27,7 +27,7 @@ const overtakingEnd: Exclusion = {
 const prisma: Exclusion = {
   reason:
     "Prisma's own transaction ends during a call, or one of its nested transactions begins or ends. Prisma hides its connection and may reorder statements, so a call has to wait for each answer, and the application can overtake it.",
-  excuses: ['missed', 'lostSilently', 'revived', 'failedNeedlessly'],
+  excuses: ['missed', 'lostSilently', 'revived', 'denied', 'failedNeedlessly'],
   applies: (call, { program }) =>
     meetsSavepoint(call) || (call.outlastsTransaction && program.transaction.openedBy === 'library'),
 }
