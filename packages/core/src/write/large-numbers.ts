@@ -1,6 +1,7 @@
 // Writers in SQL, Go and Java put ids of 64 bits into JSON as numbers, and a JavaScript number is exact only up to 2^53.
 import { inspect, isDeepStrictEqual } from 'node:util'
 import { pointerStep, type Problem } from '../contract/errors.ts'
+import { settled, type Pausable } from '../kit/without-pause.ts'
 import { type StandardSchema, validate, type Validation } from './standard-schema.ts'
 
 /** Returns false if every whole number of a JSON text is exact. Such a text needs no reviver, which makes the parser nine times slower. */
@@ -39,8 +40,8 @@ const tooLarge = 'is too large for a JavaScript number; read it with z.coerce.st
  *   `z.number().catch(0)`, would then drop the numbers that JavaScript has written.
  * - For the same reason, a payload is refused if the schema drops a BigInt in whose place it would have kept a number.
  */
-export async function validateWithLargeNumbers(schema: StandardSchema, json: string): Promise<Validation> {
-  const first = await validate(schema, parseJson(json))
+export function* validateWithLargeNumbers(schema: StandardSchema, json: string): Pausable<Validation> {
+  const first = yield* settled(validate(schema, parseJson(json)))
   const refused = new Set(first.kind === 'invalid' ? first.problems.map(({ path }) => path) : [])
   const shown = digitsIn(first)
   const large = new Map<string, number | bigint>()
@@ -50,7 +51,7 @@ export async function validateWithLargeNumbers(schema: StandardSchema, json: str
     const isChanged = String(BigInt(value)) !== digits && shown.has(String(BigInt(value)).replace('-', ''))
     return isChanged || isAtOrBelow(path, refused) ? BigInt(digits) : value
   })
-  const second = await validate(schema, payload)
+  const second = yield* settled(validate(schema, payload))
   // A schema such as `z.number().transform(BigInt)` takes only the number.
   const result = second.kind !== 'valid' && first.kind === 'valid' ? first : second
   if (result.kind === 'threw') return result
@@ -61,15 +62,18 @@ export async function validateWithLargeNumbers(schema: StandardSchema, json: str
     }))
     return { kind: 'invalid', problems }
   }
-  const problems = await findDropped(schema, result === first ? parseJson(json) : payload, result.value)
+  const problems = yield* findDropped(schema, result === first ? parseJson(json) : payload, result.value)
   return problems.length === 0 ? result : { kind: 'invalid', problems }
 }
 
 /** A payload with more fields of BigInts than this has some of them tried together, so that the validations stay few. */
 const mostTrials = 16
 
+/** No schema can turn this into a text or a number. */
+const unusable = (): unknown => Object.create(null)
+
 /** Lists the fields of BigInts that give the same result as an unusable value, but another result as numbers. */
-async function findDropped(schema: StandardSchema, payload: unknown, result: unknown): Promise<Problem[]> {
+function* findDropped(schema: StandardSchema, payload: unknown, result: unknown): Pausable<Problem[]> {
   const fieldOf = (path: string): string => path.replace(/\/\d+(?=\/|$)/g, '/*')
   const examples = new Map<string, string>()
   mapLargeNumbers(payload, '/payload', (value, path) => {
@@ -79,17 +83,20 @@ async function findDropped(schema: StandardSchema, payload: unknown, result: unk
   const problems: Problem[] = []
   for (const trial of Map.groupBy(examples, (_, index) => index % mostTrials).values()) {
     const fields = new Map(trial)
-    const resultWith = async (replace: (value: bigint) => unknown): Promise<'same' | 'other' | 'none'> => {
+    function* resultWith(replace: (value: bigint) => unknown): Pausable<'same' | 'other' | 'none'> {
       const changed = mapLargeNumbers(payload, '/payload', (value, path) =>
         typeof value === 'bigint' && fields.has(fieldOf(path)) ? replace(value) : value,
       )
-      const validation = await validate(schema, changed)
+      const validation = yield* settled(validate(schema, changed))
       if (validation.kind !== 'valid') return 'none'
       return isDeepStrictEqual(validation.value, result) ? 'same' : 'other'
     }
-    const isUnused = async (): Promise<boolean> => (await resultWith(() => Object.create(null))) === 'same'
     // The second look rules out a result that has changed by itself, such as one with the current time.
-    if ((await isUnused()) && (await resultWith(Number)) === 'other' && (await isUnused()))
+    if (
+      (yield* resultWith(unusable)) === 'same' &&
+      (yield* resultWith(Number)) === 'other' &&
+      (yield* resultWith(unusable)) === 'same'
+    )
       problems.push(...fields.values().map((path) => ({ path, message: tooLarge })))
   }
   return problems
