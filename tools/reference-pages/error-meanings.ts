@@ -28,7 +28,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   NOT_IN_TRANSACTION: {
     happened:
       '`enqueue` got a client without an open transaction, or whose transaction has ended. The event could not commit together with the business rows. `outbox.transaction` also throws this code if it cannot commit, for example because a cursor is still open.',
-    fix: 'Call and await `enqueue` inside `outbox.transaction`, or between your BEGIN and COMMIT. Close your cursors and streams before the transaction ends.',
+    fix: 'Call and await `enqueue` inside `outbox.transaction`, or between your BEGIN and COMMIT. Close your cursors and streams before the transaction ends. If the error names an extension of Prisma, see [Tenants and `$extends`](../manual/6-your-database-library.md#tenants-and-extends).',
   },
   NOT_A_TRANSACTION: {
     happened:

@@ -12,6 +12,7 @@ await outbox.migrate()
 after(() => outbox.close().then(() => pool.end()))
 
 test('a new order enqueues its event', async () => {
+  await pool.query('delete from outbox.events')
   const server = Fastify()
   addRoutes(server, outbox)
 

@@ -5,8 +5,9 @@ import { checkOptions, textOption } from '../kit/option-table.ts'
 import { explainSchema } from '../postgres/connection/schema-fault.ts'
 import { namesOf } from '../postgres/schema/names.ts'
 import { enqueuedStatement, readEnqueued, type StoredEvent } from './enqueued.sql.ts'
-import { type DecodedEvent, type EventRegistry, type EventSchemas, isJson, readJson } from './event-registry.ts'
+import { type EventRegistry, type EventSchemas, isJson, readJson } from './event-registry.ts'
 import { outboxSettings } from './outbox-options.ts'
+import type { OutputOf } from './standard-schema.ts'
 
 /** The fields of an event that `enqueued` returns, apart from its payload. */
 export interface EnqueuedFields
@@ -15,10 +16,17 @@ export interface EnqueuedFields
   readonly availableAt: Date | null
 }
 
-/** An event of `enqueued`. With definitions, narrow it by `name`. Without them, JSON is parsed, and other content stays bytes. */
+/** An event of `enqueued`. With definitions, narrow it by `type` or by `name`. Without them, JSON is parsed, and other content stays bytes. */
 export type EnqueuedEvent<Schemas extends EventSchemas = never> = [Schemas] extends [never]
   ? EnqueuedFields & { readonly payload: unknown }
-  : DecodedEvent<Schemas, EnqueuedFields>
+  : {
+      [Name in keyof Schemas & string]: Omit<EnqueuedFields, 'type'> & {
+        /** It is null if the event was enqueued with only the name of its topic. */
+        readonly type: Name | null
+        readonly name: Name
+        readonly payload: OutputOf<Schemas[Name]>
+      }
+    }[keyof Schemas & string]
 
 /** The events that `enqueued` returns have all of these values. */
 export interface EnqueuedFilter<Type extends string = string> {

@@ -46,6 +46,7 @@ it('returns the events oldest first, with typed payloads and the time of a sched
   const placed = await enqueued(outbox, { type: 'placed' })
   expectTypeOf(placed.map(({ payload }) => payload)).toEqualTypeOf<{ id: number; at: Date }[]>()
   expect(placed).toHaveLength(1)
+  expect((await enqueued(outbox)).flatMap((event) => (event.type === 'placed' ? event.payload.at : []))).toEqual([at])
 })
 
 it.each([
