@@ -1,5 +1,5 @@
 // Writers in SQL, Go and Java put ids of 64 bits into JSON as numbers, and a JavaScript number is exact only up to 2^53.
-import { inspect, isDeepStrictEqual } from 'node:util'
+import { inspect } from 'node:util'
 import { pointerStep, type Problem } from '../contract/errors.ts'
 import { settled, type Pausable } from '../kit/without-pause.ts'
 import { type StandardSchema, validate, type Validation } from './standard-schema.ts'
@@ -80,32 +80,47 @@ function* findDropped(schema: StandardSchema, payload: unknown, result: unknown)
     if (typeof value === 'bigint') examples.getOrInsert(fieldOf(path), path)
     return value
   })
-  const problems: Problem[] = []
+  const tried: { paths: string[]; ifUnusable: string[]; ifNumber: string[] }[] = []
   for (const trial of Map.groupBy(examples, (_, index) => index % mostTrials).values()) {
     const fields = new Map(trial)
-    function* resultWith(replace: (value: bigint) => unknown): Pausable<'same' | 'other' | 'none'> {
-      const changed = mapLargeNumbers(payload, '/payload', (value, path) =>
+    const changed = (replace: (value: bigint) => unknown): unknown =>
+      mapLargeNumbers(payload, '/payload', (value, path) =>
         typeof value === 'bigint' && fields.has(fieldOf(path)) ? replace(value) : value,
       )
-      const validation = yield* settled(validate(schema, changed))
-      if (validation.kind !== 'valid') return 'none'
-      return isDeepStrictEqual(validation.value, result) ? 'same' : 'other'
-    }
-    // The second look rules out a result that has changed by itself, such as one with the current time.
-    if (
-      (yield* resultWith(unusable)) === 'same' &&
-      (yield* resultWith(Number)) === 'other' &&
-      (yield* resultWith(unusable)) === 'same'
-    )
-      problems.push(...fields.values().map((path) => ({ path, message: tooLarge })))
+    const ifUnusable = yield* linesOfResult(schema, changed(unusable))
+    const ifNumber = ifUnusable && (yield* linesOfResult(schema, changed(Number)))
+    if (ifUnusable && ifNumber) tried.push({ paths: [...fields.values()], ifUnusable, ifNumber })
   }
-  return problems
+  if (tried.length === 0) return []
+  // A line that has changed by itself, such as one with a random id or the current time, says nothing.
+  const [first, last] = [linesOf(result), (yield* linesOfResult(schema, payload)) ?? []]
+  const isSame = (lines: readonly string[]): boolean =>
+    lines.length === first.length && first.every((line, index) => line === lines[index] || line !== last[index])
+  return tried
+    .filter(({ ifUnusable, ifNumber }) => isSame(ifUnusable) && !isSame(ifNumber))
+    .flatMap(({ paths }) => paths.map((path) => ({ path, message: tooLarge })))
 }
 
-/** Returns the long runs of digits that the result of a schema shows, in whatever objects, maps or texts it has put them. */
+/** Shows all of a value, in whatever objects or maps a schema has put it, with one line for each member. */
+function linesOf(value: unknown): string[] {
+  return inspect(value, { depth: null, maxArrayLength: null, maxStringLength: null, compact: false }).split('\n')
+}
+
+/** Returns undefined if the schema refuses the payload. */
+function* linesOfResult(schema: StandardSchema, payload: unknown): Pausable<string[] | undefined> {
+  const validation = yield* settled(validate(schema, payload))
+  return validation.kind === 'valid' ? linesOf(validation.value) : undefined
+}
+
+/** Returns the long runs of digits that the result of a schema shows. */
 function digitsIn(validation: Validation): Set<string> {
-  const whole = { depth: null, maxArrayLength: null, maxStringLength: null }
-  return new Set(validation.kind === 'valid' ? inspect(validation.value, whole).match(/\d{16,}/g) : [])
+  return new Set(
+    validation.kind === 'valid'
+      ? linesOf(validation.value)
+          .join()
+          .match(/\d{16,}/g)
+      : [],
+  )
 }
 
 function isAtOrBelow(path: string, fields: ReadonlySet<string>): boolean {

@@ -58,6 +58,20 @@ it('a schema that needs a number is told how to read an id that would be rounded
   })
 })
 
+it.each<[string, StandardSchema]>([
+  ['a random default', z.string().default(() => crypto.randomUUID())],
+  [
+    'a function',
+    z
+      .unknown()
+      .optional()
+      .transform(() => () => 1),
+  ],
+])('a schema refuses an id that it would drop, also if its result has %s', async (_, other) => {
+  const schema = z.object({ at: z.number().catch(0), other: other as z.ZodType })
+  await expect(decode(schema, `{"at":${rounded}}`)).rejects.toThrow('/payload/at is too large')
+})
+
 const tolerant: [string, StandardSchema][] = [
   ['a fallback for the field', z.object({ at: z.number().catch(0) })],
   ['a fallback of valibot', v.object({ at: v.fallback(v.number(), 0) })],
