@@ -2,10 +2,11 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { freshDatabase } from '@inorder/harness'
 import { Sequelize, type Transaction } from 'sequelize'
 import { expect, it, onTestFinished } from 'vitest'
-import { deliver } from '../../../src/entries/testing.ts'
-import { fromSequelize } from '../../../src/index.ts'
+import { deliver, enqueued } from '../../../src/entries/testing.ts'
+import { createOutbox, fromSequelize } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { clientPromises } from './client-promises.ts'
+import { event, openShop } from './library.ts'
 import { open, savepoints, withHook } from './sequelize-library.ts'
 
 clientPromises(
@@ -18,6 +19,26 @@ clientPromises(
     isUnguarded: true,
   },
   open,
+)
+
+it.each([false, true])(
+  'Sequelize: a hook may recognise its transaction and set the tenant in it, with serializeWrites: %s',
+  async (serializeWrites) => {
+    await using shop = await openShop(open)
+    await using outbox = createOutbox({ client: shop.library.client, serializeWrites })
+    const sequelize = shop.library.db as Sequelize
+    const withoutTenant = new Set<unknown>()
+    sequelize.addHook('beforeQuery', async ({ transaction }) => {
+      if (transaction && withoutTenant.delete(transaction))
+        await sequelize.query(`select set_config('app.tenant', '7', true)`, { transaction })
+    })
+    await sequelize.transaction(async (tx) => {
+      withoutTenant.add(tx)
+      await Promise.all([1, 2, 3].map((payload) => outbox.enqueue(tx, { ...event, payload })))
+      expect(await sequelize.query('show app.tenant', { transaction: tx, plain: true })).toEqual({ 'app.tenant': '7' })
+    })
+    expect((await enqueued(outbox)).map(({ payload }) => payload)).toEqual([1, 2, 3])
+  },
 )
 
 it.each(['timed out', 'failed'])(

@@ -1,7 +1,8 @@
 import type pg from 'pg'
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fromTypeOrm } from '../../../src/index.ts'
+import { enqueued } from '../../../src/entries/testing.ts'
+import { createOutbox, fromTypeOrm } from '../../../src/index.ts'
 import { clientPromises } from './client-promises.ts'
 import { event, openShop, orderIds, type Shop } from './library.ts'
 import { inside, open, savepoints, withHook } from './typeorm-library.ts'
@@ -26,6 +27,28 @@ clientPromises(
     detour: (tx) => async () => ((await runnerOf(tx).connect()) as pg.Client).query('insert into orders values (1)'),
   },
   open,
+)
+
+it.each([
+  ['a hook', withHook(() => Promise.resolve()), [1, 2, 3]],
+  ['no hook', open, [1]],
+])(
+  'TypeORM: with %s and serializeWrites, a wrapper of query may delay the first statement',
+  async (_, opener, payloads) => {
+    await using shop = await openShop(opener)
+    await using outbox = createOutbox({ client: shop.library.client, serializeWrites: true })
+    await shop.library.begin(async (tx) => {
+      const runner = runnerOf(tx)
+      const query = runner.query.bind(runner) as (...given: unknown[]) => Promise<never>
+      const delays = [new Promise((resolve) => setImmediate(resolve))]
+      runner.query = async (...given: unknown[]) => {
+        await delays.shift()
+        return query(...given)
+      }
+      await Promise.all(payloads.map((payload) => outbox.enqueue(tx, { ...event, payload })))
+    })
+    expect((await enqueued(outbox)).map(({ payload }) => payload)).toEqual(payloads)
+  },
 )
 
 describe('TypeORM: outbox.transaction', () => {
