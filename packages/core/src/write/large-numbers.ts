@@ -62,7 +62,11 @@ export function* validateWithLargeNumbers(schema: StandardSchema, json: string):
     }))
     return { kind: 'invalid', problems }
   }
-  const problems = yield* findDropped(schema, result === first ? parseJson(json) : payload, result.value)
+  const used = result === first ? parseJson(json) : payload
+  let problems = yield* findDropped(schema, used, result.value)
+  // A random default with few values can look like a drop by chance, but not eight times in a row.
+  for (let looks = 1; looks < 8 && problems.length > 0; looks++)
+    problems = yield* findDropped(schema, used, result.value)
   return problems.length === 0 ? result : { kind: 'invalid', problems }
 }
 

@@ -72,6 +72,14 @@ it.each<[string, StandardSchema]>([
   await expect(decode(schema, `{"at":${rounded}}`)).rejects.toThrow('/payload/at is too large')
 })
 
+it('a schema may leave out a large id if its result changes by itself, and later changes back', async () => {
+  for (let calls = 0; calls < 5; calls++) {
+    let ticks = calls
+    const schema = z.object({ isSampled: z.boolean().default(() => ticks++ % 5 === 0) })
+    expect(await decode(schema, `{"id":${rounded}}`)).toHaveProperty('isSampled')
+  }
+})
+
 const tolerant: [string, StandardSchema][] = [
   ['a fallback for the field', z.object({ at: z.number().catch(0) })],
   ['a fallback of valibot', v.object({ at: v.fallback(v.number(), 0) })],

@@ -41,6 +41,18 @@ it.each([false, true])(
   },
 )
 
+it('Sequelize: a call leaves no event behind if a hook has failed the statement that takes its lock', async () => {
+  const errors: Error[] = []
+  await using shop = await openShop(withHook(() => Promise.all(errors.splice(0).map((error) => Promise.reject(error)))))
+  await using outbox = createOutbox({ client: shop.library.client, serializeWrites: true })
+  await shop.library.begin(async (tx) => {
+    errors.push(new Error('The tenant is unknown'))
+    await expect(outbox.enqueue(tx, event)).rejects.toThrow()
+    await outbox.enqueue(tx, event)
+  })
+  expect(await shop.take()).toMatchObject({ events: 1 })
+})
+
 it.each(['timed out', 'failed'])(
   'Sequelize with useCLS: a handler that has %s cannot write through the pool',
   async (how) => {
