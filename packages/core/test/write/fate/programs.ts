@@ -94,7 +94,9 @@ export function knownPrograms({ hasHooks, hasSavepoints }: Abilities): Program[]
   const later = call('plain', 'later')
   const delayed = { ...call('plain', 'never'), isDelayed: hasHooks }
   const failingSavepoint = hasSavepoints ? [request([{ kind: 'statement', outcome: 'succeeds' }], 'throws')] : []
+  const savepoint = hasSavepoints ? [request([call('plain', 'at once')])] : []
   return [
+    { ...request([later, later, ...savepoint]), openedBy: 'outbox' as const },
     request([later, later, later, later, later, ...failingSavepoint]),
     request([call('large', 'never')]),
     request([call('large', 'later'), later, ...failingSavepoint]),
