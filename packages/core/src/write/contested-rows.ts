@@ -2,14 +2,14 @@
 // and find such a row first, also through another outbox object. It must not report its event as a duplicate of a row that then vanishes.
 import type { Names } from '../postgres/schema/names.ts'
 
-type Claim = 'withdrawn' | 'reported'
+type RowClaim = 'withdrawn' | 'reported'
 
 /** Calls with a chosen event id get rising numbers, so the first member is the oldest that still runs. */
 const running = new Set<number>()
 let lastCall = 0
 
 /** The oldest claim comes first. A claim matters until the calls up to its `lastCall` have ended. */
-const claims = new Map<string, { readonly claim: Claim; readonly lastCall: number }>()
+const claims = new Map<string, { readonly claim: RowClaim; readonly lastCall: number }>()
 
 /** Claims that are made during `call` are remembered until it ends. */
 export async function whileWatchingRows<T>(call: () => Promise<T>): Promise<T> {
@@ -30,7 +30,7 @@ export async function whileWatchingRows<T>(call: () => Promise<T>): Promise<T> {
 export function claimRows<Row extends { readonly id: string; readonly eventId: string }>(
   { schema }: Names,
   rows: readonly Row[],
-  claim: Claim,
+  claim: RowClaim,
 ): Row[] {
   return rows.filter(
     ({ id, eventId }) => claims.getOrInsert(`${schema} ${eventId} ${id}`, { claim, lastCall }).claim === claim,
