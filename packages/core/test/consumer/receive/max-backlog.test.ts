@@ -30,6 +30,56 @@ describe('maxBacklog', () => {
     expect(await consumer.drain()).toMatchObject({ handled: 21 })
   })
 
+  it.each([
+    { why: 'held', keys: 1 },
+    { why: 'retrying', keys: 1 },
+    { why: 'retrying without attempts', keys: 1 },
+    { why: 'paused', keys: 1 },
+    { why: 'without a handler', keys: 1 },
+    { why: 'without a handler', keys: 2500 },
+  ])('does not count $keys keys that are $why, while the handlers are busy', async ({ why, keys }) => {
+    await using fixture = await consumerFixture()
+    const release = gate()
+    const consumer = await fixture.started({
+      handlers: {
+        held: () => permanent('no'),
+        retrying: () => new Error('no'),
+        'retrying without attempts': () => transient('no'),
+        paused: effect,
+        email: () => release.opened,
+      },
+      maxBacklog: 1000,
+      concurrency: 2,
+      handlerTimeoutMs: 60_000,
+      backoffMinMs: 60_000,
+      leaseMs: 3000,
+    })
+    const operator = consumer.operator({ actor: 'jane' })
+    if (why === 'paused') await operator.pause({ topic: 'orders', key: '0' }, { reason: 'an audit' })
+    await consumer.store(range(2500).map((n) => message('a1', { key: String(n % keys), type: why })))
+    if (why !== 'without a handler')
+      await expect.poll(async () => JSON.stringify(await operator.blockedKeys())).toContain('"orders"')
+    await consumer.store(range(10).map((n) => message('e1', { key: `e${String(n)}`, type: 'email' })))
+    await expect.poll(() => consumer.health().eventsInFlight).toBeGreaterThanOrEqual(2)
+    const full = fixture.when(() => statuses(fixture).includes('full'))
+    await Promise.race([consumer.store([message('z1', { type: 'email' })]), full])
+    release.open()
+    expect(statuses(fixture)).not.toContain('full')
+  })
+
+  it('counts ready events beside blocked events, also with more keys than one count looks at', async () => {
+    await using fixture = await consumerFixture()
+    const release = gate()
+    const handlers = { email: () => release.opened }
+    const consumer = await fixture.started({ handlers, maxBacklog: 2000, concurrency: 2, handlerTimeoutMs: 60_000 })
+    await consumer.store(range(6000).map((n) => message('a1', { key: String(n), type: n % 2 ? 'email' : 'unknown' })))
+    await expect.poll(() => consumer.health().eventsInFlight).toBeGreaterThanOrEqual(2)
+    const full = fixture.when(() => statuses(fixture).includes('full'))
+    await Promise.race([consumer.store([message('z1', { type: 'email' })]), full])
+    release.open()
+    expect(statuses(fixture)).toContain('full')
+  })
+
   it('stops no other handler for the backlog of a handler with a rate limit', async () => {
     await using fixture = await consumerFixture()
     const handlers = { newsletter: () => undefined, orders: effect }
