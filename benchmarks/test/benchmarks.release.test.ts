@@ -44,6 +44,7 @@ const tinyRuns: Readonly<Record<string, TinyRun>> = {
   everyday: { rows: 1000, only: 'insert,idle,10/s' },
   wal: { rows: 4, reports: ['outbox that keeps no rows, 500 B', 'inbox, 5 KB'] },
   neighbours: { rows: 1000, only: 'slow small,paused' },
+  restart: { rows: 2000, only: 'relay,consumer beside an', needs: ['redis'] },
   webhooks: { rows: 30 },
   citus: { rows: 20, needs: ['citus'] },
 }
