@@ -64,8 +64,8 @@ export const failures: readonly Mutant[] = [
     name: 'every-lane-probes',
     promise: 'P5',
     breaks: 'Every key publishes to a recovering broker at the same time.',
-    text: 'isProbed ? Infinity : state.until',
-    becomes: 'state.until',
+    text: 'own.probe === null ? own.until : Infinity',
+    becomes: 'own.probe === null ? own.until : 0',
     test: 'is probed by one lane at a time',
   },
   {

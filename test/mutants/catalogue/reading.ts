@@ -5,6 +5,30 @@ const everyEvent = 'return each committed event once, in the order of its key, a
 /** Mutants of polls and of the relay's memory. */
 export const reading: readonly Mutant[] = [
   {
+    name: 'held-read-in-first-part',
+    promise: 'P3',
+    breaks: 'A survey misses an event that becomes held between two parts, so its key continues without it.',
+    text: '(select count(*) < $3::int from part)',
+    becomes: '(select $4::text is null)',
+    test: 'keeps a key blocked whose head becomes held before the survey has reached it',
+  },
+  {
+    name: 'skipped-pile-not-searched',
+    promise: 'P2',
+    breaks: 'The healthy keys in a pile that the polls have skipped are never read.',
+    text: 'this.search(owned.keys())',
+    becomes: '',
+    test: 'fetches only a few pages of %i, and publishes an event in their middle',
+  },
+  {
+    name: 'late-held-row-overlooked',
+    promise: 'P3',
+    breaks: 'The later events of a key pass a possible duplicate that has committed late.',
+    text: 'storesHeldRows: true',
+    becomes: 'storesHeldRows: false',
+    test: 'blocks the key of such a message, although another replica commits a later row first',
+  },
+  {
     name: 'xmax-left-out',
     promise: 'P2',
     breaks: 'The transaction whose id was the next one at the last poll is never read.',

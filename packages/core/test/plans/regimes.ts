@@ -43,6 +43,10 @@ export const usual: Regime['expected'] = {
     },
     buffers: pages({ scans: 4, rows: backlog / 10 + backlog }),
   },
+  recent_keys: {
+    indexes: { recent: 'events_pkey', first_of_key: 'lane' },
+    buffers: pages({ scans: 1 + heads, rows: 2 * heads }),
+  },
   read_keys: { indexes: { unpublished: 'lane' }, buffers: pages({ scans: heads, rows: heads }) },
   due: { indexes: { events: 'waiting', e: 'events_pkey' }, buffers: pages({ scans: 1 }) },
   // One scan steps from each lane to the next.

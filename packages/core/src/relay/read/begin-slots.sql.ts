@@ -27,7 +27,8 @@ export interface SlotsBegin {
 }
 
 /**
- * Reads where in the table the pending events of slots are, one part at a time. The first part includes the held events.
+ * Reads where in the table the pending events of slots are, one part at a time. The last part includes the held events, because
+ * an event can become held before the part that would have found it.
  *
  * Parameters: $1 slots as bits, $2 topics or null, $3 rows (at most 50,000), $4 and $5 `next` of the part before, or null.
  * Indexes: `arrival` and `held`, which have no published events. Locks: none.
@@ -45,7 +46,7 @@ export function beginSlotsStatement(
   select xid, id, lane, topic from ${events} pending where (status = 'pending') is true
     and (xid, id) > ((select coalesce($4::text, '0')::xid8), (select coalesce($5::bigint, 0))) order by xid, id ${limit}),
 held_events as materialized (select * from (
-  select xid, id, lane, topic from ${events} held where status = 'held' and (select $4::text is null) order by failed_at ${limit}),
+  select xid, id, lane, topic from ${events} held where status = 'held' and (select count(*) < $3::int from part) order by failed_at ${limit}),
 last_event as materialized (select coalesce((select id from ${events} last order by id desc limit 1), 0) id),
 of_slots as (
   select ln(((select id from last_event) - id)::float8 + 1)::int distance, (lane >> 56) + 128 slot, min(id) first_id, count(*) events

@@ -86,4 +86,28 @@ describe('the inbox of a consumer', () => {
     expect(duplicateRisk !== undefined).toBe(status === 'held')
     await expect.poll(() => fixture.effects()).toEqual(['a1', 'a2'])
   })
+
+  it('blocks the key of such a message, although another replica commits a later row first', async () => {
+    await using fixture = await consumerFixture()
+    const longAgo = new Date(Date.now() - 30 * 86_400_000)
+    await fixture.pool.query(`insert into inbox_billing.events (topic, status, published_at) values ('orders', 'published', now());
+      delete from inbox_billing.events;
+      create function slow_commit() returns trigger language plpgsql as 'begin perform pg_advisory_xact_lock(7); return null; end';
+      create constraint trigger slow_commit after insert on inbox_billing.events initially deferred
+        for each row when (new.status = 'held') execute function slow_commit()`)
+    const [slow, quick] = [await fixture.started(), await fixture.started()]
+    const locker = await fixture.pool.connect()
+    await locker.query('select pg_advisory_lock(7)')
+    const stored = slow.store([{ ...message('a1', { createdAt: longAgo }), storedAt: longAgo }])
+    const waiting = `select from pg_stat_activity where wait_event = 'advisory' and datname = current_database()`
+    await expect.poll(async () => (await fixture.pool.query(waiting)).rowCount).toBe(1)
+    // These keys move the positions of both replicas past the row that has not committed.
+    await quick.store(Array.from({ length: 40 }, (_, n) => message('b1', { key: `b${String(n)}` })))
+    await Promise.all([slow.drain(), quick.drain()])
+    locker.release(true)
+    await stored
+    await slow.store([message('a2')])
+    await Promise.all([slow.drain(), quick.drain()])
+    expect(await fixture.rows()).toMatchObject({ a1: { status: 'held' }, a2: { status: 'pending' } })
+  })
 })

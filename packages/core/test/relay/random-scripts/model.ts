@@ -28,7 +28,15 @@ export interface ModelEvent {
   readonly acknowledged: Set<number>
 }
 
-export const situations = ['kill', 'fail over', 'slow link', 'slow stop', 'sparse relay', 'idle outbox'] as const
+export const situations = [
+  'kill',
+  'fail over',
+  'slow link',
+  'slow stop',
+  'sparse relay',
+  'idle outbox',
+  'recent key',
+] as const
 
 export type Counted = LimitName | keyof Operator | (typeof situations)[number] | 'calls'
 

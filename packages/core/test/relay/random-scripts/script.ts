@@ -245,6 +245,50 @@ const failover: Episode = (random, { limits }) => {
   ]
 }
 
+/** The outage of the whole broker ends, but a relay has read only events of destinations that stay stuck. */
+const stuckAfterOutage: Episode = (random) => {
+  const healthy = random.pick(destinations)
+  const floods = others(healthy).flatMap((topic) => times(2, () => [write({ ...bulk(random, topic), keys: 30 })]))
+  return [
+    make(healthy, 'healthy'),
+    catchUp,
+    { do: 'outage' },
+    ...floods,
+    wait(8),
+    ...others(healthy).map((destination) => make(destination, random.pick(['dead', 'hanging']))),
+    // The polls of a relay that waits for the broker would never get past the further events.
+    write(few(random, healthy)),
+    ...floods,
+    catchUp,
+    ...others(healthy).map((destination) => make(destination, 'healthy')),
+  ]
+}
+
+/** Relays start beside a pile of blocked events. Other keys have events in it, just before the start, and during the survey. */
+const startBesidePile: Episode = (random) => {
+  const { int, pick } = random
+  const blocked = pick(destinations)
+  const pile = (): Step => write({ topic: blocked, events: 30, keys: int(1, 8), bytes: 20 })
+  const recent = (): Step[] => [write(few(random, pick(others(blocked)))), write(few(random, 'mixed'))]
+  return [
+    { do: 'operate', method: 'pause', topic: blocked, scope: 'topic' },
+    ...times(3, () => [pile()]),
+    ...others(blocked).map((destination) => make(destination, 'dead')),
+    ...recent(),
+    ...times(2, () => [pile()]),
+    ...recent(),
+    { do: 'stop', relay: 0 },
+    { do: 'refuse', refusal: pick(refusals), after: int(0, 2), events: int(1, 4) },
+    ...others(blocked).map((destination) => make(destination, 'healthy')),
+    { do: 'insert', writer: 1, ...few(random) },
+    ...recent(),
+    { do: 'stop', relay: 1 },
+    ...recent(),
+    { do: 'commit', writer: 1 },
+    catchUp,
+  ]
+}
+
 const episodes = [lateCommits, stuckDestinations, resumeInOutage, oldEvents, failingEvents]
 
 /** The steps of a seed. Half of the scripts break no relay, so that nothing in them explains a duplicate. */
@@ -272,5 +316,7 @@ export function scriptOf(seed: number, setup: Setup): Step[] {
   if (seed % 6 === 4) parts.push(mixed(oldSnapshot))
   if (seed % 4 === 1) parts.push(mixed(slowStop))
   if (setup.isMany) parts.unshift(loneEvents(random, setup))
+  if (seed % 3 === 1) parts.push(mixed(stuckAfterOutage))
+  if (seed % 3 === 2) parts.push(mixed(startBesidePile))
   return [first, ...parts.flat()]
 }

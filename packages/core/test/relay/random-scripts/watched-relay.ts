@@ -86,6 +86,7 @@ export async function startRelay(name: string, surroundings: Surroundings): Prom
     try {
       const answer = await network.send(purpose, send)
       if (purpose === 'find') checks.answered(answer)
+      if (purpose === 'recent' && answer.rows.length > 0) model.count('recent key')
       if (purpose === 'work' && relay.health().state === 'stopped') countPoll('idle outbox')
       return answer
     } catch (error) {
