@@ -35,6 +35,7 @@ export function memoryReceiver(broker: MemoryBroker, options: MemoryReceiverOpti
   return {
     name: 'memory',
     hasHistory: true,
+    isEphemeral: true,
     messageOf,
     check: (context) => Promise.resolve(context).then(connect).then(changed),
     async receive(context) {

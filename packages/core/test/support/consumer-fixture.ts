@@ -65,6 +65,7 @@ export function handReceiver(): Receiver & { readonly store: ReceiverContext['st
   const { changed, until } = createWatch()
   let connected: ReceiverContext | undefined
   return {
+    isEphemeral: true,
     async receive(context) {
       connected = context
       changed()

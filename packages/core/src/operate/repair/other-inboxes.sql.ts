@@ -1,5 +1,6 @@
 import type { Statement } from '../../contract/sql-client.ts'
 import { microsSql } from '../inspect/record.sql.ts'
+import { isCopySql } from '../../postgres/schema/backfill-marks.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isEventSql, scanSql } from '../../postgres/schema/rows.sql.ts'
 
@@ -11,6 +12,6 @@ import { isEventSql, scanSql } from '../../postgres/schema/rows.sql.ts'
  */
 export function newestReceivedStatement(names: Names): Statement {
   const newest = scanSql(names, 'all', { columns: 'topic, created_at, came_by', direction: 'desc', most: 1000 })
-  const text = `select ${microsSql('max(created_at)')} from (${newest}) e where ${isEventSql} and came_by is distinct from 'repair'`
+  const text = `select ${microsSql('max(created_at)')} from (${newest}) e where ${isEventSql} and not ${isCopySql}`
   return { text, values: [] }
 }

@@ -1,4 +1,5 @@
 import type { Statement } from '../../contract/sql-client.ts'
+import { isCopySql } from '../../postgres/schema/backfill-marks.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isEventSql, scanSql } from '../../postgres/schema/rows.sql.ts'
 import { sentRows } from './deliveries.sql.ts'
@@ -19,7 +20,7 @@ export interface LatestArrivals {
 export function latestArrivalsStatement(names: Names, untilMs: number, recentMs: number): Statement {
   const columns = 'event_id, topic, created_at, ready_at, requeues, came_by'
   const text = `with arrived as (select * from (${scanSql(names, 'all', { columns, direction: 'desc', most: 10_000 })}) e
-  where ${isEventSql} and requeues = 0 and came_by is distinct from 'repair')
+  where ${isEventSql} and requeues = 0 and not ${isCopySql})
 select jsonb_build_object('hasLater', exists (select from arrived where created_at > to_timestamp($1::float8)),
   'earlierIds', array(select event_id from arrived where created_at <= to_timestamp($1::float8) and ready_at > to_timestamp($2::float8)
     order by created_at limit ${sentRows}))`

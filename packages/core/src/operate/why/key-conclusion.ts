@@ -1,3 +1,4 @@
+import { isFromQuery } from '../../postgres/schema/backfill-marks.sql.ts'
 import { commandFor } from '../../kit/printed-command.ts'
 import { plural } from '../../kit/wording.ts'
 import type { PathStop } from './find-stop.ts'
@@ -54,9 +55,15 @@ export function concludeKey({ key, places, events, warnings }: KeyPath, names: r
       : `${plural(count, 'event')} that ${names[at] ?? ''} does not want or that came before its start`,
   )
   const except = notMeant.length === 0 ? '' : `, except for ${notMeant.join(', and ')}`
+  const backfills = places.flatMap(({ backfilled }, at) =>
+    backfilled === undefined ? [] : ` In ${names[at] ?? ''}, a backfill stands for ${String(backfilled)} of them.`,
+  )
+  const fromQuery = events.filter(isFromQuery).length
+  const made = fromQuery === 0 ? '' : ` A backfill made ${plural(fromQuery, 'event')} from the producer's rows.`
   const erased = events.filter(({ isErased }) => isErased).length
   const content = erased === 0 ? '' : ` An operator erased the content of ${erased}, perhaps before that.`
-  const inOutboxes = events.at(-1)?.rows.filter((_, at) => places[at]?.isInbox === false) ?? []
+  const inOutboxes =
+    events.findLast((event) => !isFromQuery(event))?.rows.filter((_, at) => places[at]?.isInbox === false) ?? []
   const isSplit = warnings !== undefined && places.some(({ label }) => label !== undefined)
   return {
     isWhole: !isSplit && places.every((place) => keyLimitsAt(place, key).length === 0),
@@ -65,7 +72,7 @@ export function concludeKey({ key, places, events, warnings }: KeyPath, names: r
         reservation:
           'Its latest event was purged, or came from another outbox. So more events may be waiting, in the broker or in that outbox.',
       }),
-    outcome: `were ${inboxes.length > 0 ? `handled by ${inboxes.join(' and ')}${except}` : 'published'}.${content}`,
+    outcome: `were ${inboxes.length > 0 ? `handled by ${inboxes.join(' and ')}${except}` : 'published'}.${made}${backfills.join('')}${content}`,
     isHandled: inboxes.length > 0,
   }
 }
