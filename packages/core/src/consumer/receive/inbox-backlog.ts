@@ -8,6 +8,16 @@ const countEveryMs = 1000
 /** The receiver stores nothing during a count, and 100,000 keys would take seconds. This many keys estimate the rest within about 3 %. */
 const sampledKeys = 1000
 
+/** A replica counts only while its handlers are busy, so its samples are dropped after a break of this many ms. */
+const outdatedMs = 10_000
+
+/** The ready events of the keys from one lane on. `next` is the lane behind them, if there are further keys. */
+interface Sample {
+  readonly from: string
+  readonly next: string | undefined
+  readonly events: number
+}
+
 /** Tells whether an inbox has `maxBacklog` events that only wait for a handler. The events of blocked keys do not count. */
 export class InboxBacklog {
   readonly #session: Session
@@ -15,8 +25,7 @@ export class InboxBacklog {
   readonly #maxBacklog: number
   #events = 0
   #countedAt = -Infinity
-  /** Each sample takes the next keys, so that one unusual key cannot mislead all of them. */
-  #sampleFrom = firstLane(0)
+  #samples: readonly Sample[] = []
 
   constructor(session: Session, names: Names, maxBacklog: number) {
     this.#session = session
@@ -33,19 +42,28 @@ export class InboxBacklog {
   async isFull(): Promise<boolean> {
     if (performance.now() >= this.#countedAt + countEveryMs) {
       const all = readNumber((await this.#session.run(countBacklogStatement(this.#names, this.#maxBacklog))).rows)
+      if (all < this.#maxBacklog || performance.now() > this.#countedAt + outdatedMs) this.#samples = []
       this.#events = all < this.#maxBacklog ? all : await this.#estimateReady()
       this.#countedAt = performance.now()
     }
     return this.#events >= this.#maxBacklog
   }
 
-  /** Lanes are hashes, so the keys of a range of lanes are a random sample. The result is exact if the inbox has fewer keys than a sample. */
+  /**
+   * Each call counts the next keys, so the result is exact for an inbox with fewer keys than a sample. Lanes are hashes, so a sample
+   * shows at once if many keys are ready. A few keys with many events show only in the sum of the latest samples of all lanes.
+   */
   async #estimateReady(): Promise<number> {
-    const from = this.#sampleFrom
+    const from = this.#samples.at(-1)?.next ?? firstLane(0)
     const statement = countReadyStatement(this.#names, { from, keys: sampledKeys, events: this.#maxBacklog })
     const { events, lastLane } = readReadyCount((await this.#session.run(statement)).rows)
-    this.#sampleFrom = lastLane ?? firstLane(0)
-    if (lastLane !== null) return (events * 2 ** 64) / (Number(lastLane) - Number(from))
-    return from === firstLane(0) ? events : this.#estimateReady()
+    const share = (Number(lastLane ?? 2 ** 63) - Number(from)) / 2 ** 64
+    // The samples of the last pass through all lanes count until this pass has reached their keys.
+    const isReplaced = (older: Sample): boolean =>
+      BigInt(older.from) >= BigInt(from) && (lastLane === null || BigInt(older.from) <= BigInt(lastLane))
+    const next = lastLane === null ? undefined : String(BigInt(lastLane) + 1n)
+    this.#samples = [...this.#samples.filter((older) => !isReplaced(older)), { from, next, events }]
+    const counted = this.#samples.reduce((sum, sample) => sum + sample.events, 0)
+    return Math.max(counted, lastLane === null ? 0 : events / share)
   }
 }

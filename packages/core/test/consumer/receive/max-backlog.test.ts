@@ -80,6 +80,26 @@ describe('maxBacklog', () => {
     expect(statuses(fixture)).toContain('full')
   })
 
+  it('counts the events of a few ready keys that only the last sample of the keys has', async () => {
+    await using fixture = await consumerFixture()
+    const release = gate()
+    const { rows } = await fixture.pool.query<{ key: string }>(`select 'hot' || n "key" from generate_series(1, 1000) n
+      order by hashtextextended('orders' || chr(31) || 'hot' || n, 0) desc limit 4`)
+    const handlers = { email: () => release.opened }
+    const consumer = await fixture.started({ handlers, maxBacklog: 2000, concurrency: 2, handlerTimeoutMs: 60_000 })
+    await consumer.store([
+      ...range(1900).map((n) => message('a1', { key: String(n), type: 'unknown' })),
+      ...range(600).flatMap(() => rows.map(({ key }) => message('a1', { key, type: 'email' }))),
+    ])
+    // Each count needs a new message, and the second count reaches the last keys.
+    const isFull = (): boolean => {
+      consumer.store([message('z1', { type: 'unknown' })]).catch(() => undefined)
+      return statuses(fixture).includes('full')
+    }
+    await expect.poll(isFull, { timeout: 10_000 }).toBe(true)
+    release.open()
+  })
+
   it('stops no other handler for the backlog of a handler with a rate limit', async () => {
     await using fixture = await consumerFixture()
     const handlers = { newsletter: () => undefined, orders: effect }

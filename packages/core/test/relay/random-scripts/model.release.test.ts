@@ -14,6 +14,8 @@ if (!(minutes >= 0) || !/^\d+$/.test(givenSeed ?? '0'))
 const usualSeeds = 26
 /** In this script, a failover loses commits while the outbox of a `relayMany` is idle. None of the usual seeds does that. */
 const idleFailoverSeed = 493_945_380
+/** In this script, a relay often begins to stop while it claims slots. */
+const stopDuringClaimSeed = 836_351_501
 const required: readonly Counted[] = [...limitNames, ...operatorMethods, ...situations]
 
 function* seeds(): Generator<number> {
@@ -24,7 +26,7 @@ function* seeds(): Generator<number> {
     return
   }
   for (let seed = 1; seed <= usualSeeds; seed++) yield seed
-  yield idleFailoverSeed
+  yield* [idleFailoverSeed, stopDuringClaimSeed]
   for (let seed = randomInt(1000, 1e9); performance.now() < end; seed++) yield seed
 }
 

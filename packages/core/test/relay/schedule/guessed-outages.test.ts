@@ -85,4 +85,24 @@ describe('an event that is routed by a part that is not loaded yet', () => {
     await fixture.when(() => fixture.delivered.length > 0 || probes > before + 50)
     expect(fixture.events.map(({ key }) => key)).toEqual(['large'])
   })
+
+  it('does not wait for a probe of each large event before it, while the whole broker seems down', async () => {
+    const destination = ({ payload }: OutboxEvent): string =>
+      Buffer.from(payload ?? [])
+        .toString()
+        .trim() || 'default'
+    let probes = 0
+    await using fixture = await outboxFixture(
+      (event) => (probes++ > 0 && destination(event) === 'europe' ? undefined : { kind: 'unavailable', cause }),
+      { publisher: { destination } },
+    )
+    await fixture.enqueue({ key: 'small', payload: 'asia' })
+    await using relay = fixture.relay({ ...unswept, breakerMinMs: 100, breakerMaxMs: 100 })
+    await relay.start()
+    await fixture.when(() => relay.health().unavailable.length > 0)
+    const payload = `convert_to(rpad(case n when 200 then 'europe' else 'asia' end, 5000), 'UTF8')`
+    await insertEvents(fixture.pool, 200, { key: 'n::text', payload })
+    await fixture.when(() => fixture.delivered.length > 0 || probes > 50)
+    expect(fixture.events.map(({ key }) => key)).toEqual(['200'])
+  })
 })
