@@ -26,6 +26,7 @@ const tinyRuns: Readonly<Record<string, TinyRun>> = {
   verify: { rows: 20_000 },
   // The first repair must still be copying when the benchmark kills it.
   repair: { rows: 10_000 },
+  backfill: { rows: 2000 },
   peers: { rows: 200, only: 'drain 100 keys,drain warm' },
   debezium: {
     rows: 200,

@@ -1,4 +1,5 @@
 import { available, forgetShellServers } from '@inorder/harness'
+import { runBackfillCommand } from './backfill/command.ts'
 import { readChaosOptions } from './chaos-options.ts'
 import { runCitusCommand } from './citus/command.ts'
 import { runDeploymentsCommand } from './deployments/command.ts'
@@ -19,6 +20,7 @@ import { runSlowCommand } from './slow/command.ts'
 forgetShellServers()
 if (process.argv[2] === 'effects') await runEffectsCommand(process.argv.slice(3))
 if (process.argv[2] === 'deployments') await runDeploymentsCommand(process.argv.slice(3))
+if (process.argv[2] === 'backfill') await runBackfillCommand(process.argv.slice(3))
 if (process.argv[2] === 'citus') await runCitusCommand(process.argv.slice(3))
 if (process.argv[2] === 'flapping') await runFlappingCommand(process.argv.slice(3))
 if (process.argv[2] === 'slow') await runSlowCommand(process.argv.slice(3))

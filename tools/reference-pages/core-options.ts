@@ -5,6 +5,7 @@ import { handlerTable } from '../../packages/core/src/consumer/handle/handler-pu
 import { listedTable, manyTable } from '../../packages/core/src/relay/many/many-options.ts'
 import { migrateTable } from '../../packages/core/src/postgres/migrations/migrate.ts'
 import { countsTable } from '../../packages/core/src/operate/inspect/counts.ts'
+import { backfillTable } from '../../packages/core/src/operate/backfill/backfill-options.ts'
 import { repairShardsTable, repairTable } from '../../packages/core/src/operate/repair/repair-options.ts'
 import { verifyConsumerTable } from '../../packages/core/src/operate/verify/verify-consumer.ts'
 import { contentTable } from '../../packages/core/src/operate/why/explain-event.ts'
@@ -208,6 +209,12 @@ export const coreOptions: readonly Described[] = [
     text: 'Compares an outbox with the inbox of a consumer, to find events that were never handled, or were handled out of order. Import it from `@inorder/core/watch`. `verifyShards` has the same options, and takes several outboxes and inboxes as [`repairShards`](#repairshards) does. It also takes [`statementTimeoutMs`](#why-relays).',
     interface: 'VerifyConsumerOptions',
     table: verifyConsumerTable,
+  },
+  {
+    title: 'backfillConsumer',
+    text: 'Gives one consumer the past of a topic, like the command [`backfill`](../topics/backfill.md). Import it from `@inorder/core/consumer`. Its first two arguments are the outbox and the inbox, each as `{ client, schema }`.',
+    interface: 'BackfillOptions',
+    table: backfillTable,
   },
   {
     title: 'repairConsumer',

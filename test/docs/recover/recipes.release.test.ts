@@ -87,16 +87,6 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await shop.start(urls.DATABASE_URL, route)
     },
   },
-  'Rebuild a table': {
-    async follow(production) {
-      const { billing, commands } = production
-      expect(await commands.next()).not.toContain('expired')
-      await leaveBacklog(production)
-      await commands.next()
-      expect(await billing.effects()).toEqual([])
-      await billing.deploy({ acceptsGaps: true })
-    },
-  },
   'Take a canary back': {
     async follow(production) {
       const { shop, billing, commands } = production
@@ -111,19 +101,6 @@ const recipes: Readonly<Record<string, Recipe>> = {
       const inInbox = ['--consumer', `billing=${billing.deployment.url}`, '--yes']
       expect(await inorder(['replay', '--skipped', '--type', 'order.refunded', ...inInbox])).toMatchObject({ code: 0 })
       await commands.next()
-    },
-  },
-  'Add a consumer that needs the history': {
-    brokers: ['redis', 'sns'],
-    async follow({ shop, route, commands }) {
-      await shop.publish(40)
-      const url = await freshDatabase()
-      await commands.next({ LEDGER_URL: url })
-      const ledger = await new ConsumerFixture(shop, { name: 'ledger', url, route, acceptsGaps: true }).deploy()
-      await ledger.received(await shop.publish())
-      await Promise.all([commands.next({ LEDGER_URL: url }), shop.publish(40)])
-      await ledger.expectEveryStepOnceAndInOrder()
-      expect(await followAdvice(shop, ledger)).toEqual([])
     },
   },
   'Rename a topic': {
@@ -154,7 +131,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
         billing.deploy(),
         commands.repeatUntil(/^billing: (?!.*(missing|waiting|unhandled)).* handled/m),
       ])
-      await billing.deploy({ name: 'invoicing', ...(hasPositions(route) ? { startAt: 'now' } : { queue: 'billing' }) })
+      await billing.deploy({ name: 'invoicing', startAt: 'now', ...(!hasPositions(route) && { queue: 'billing' }) })
       await commands.next()
     },
   },

@@ -13,6 +13,8 @@ export interface PgBouncerOptions {
   port: number
   /** With false, it keeps no prepared statements, whatever its version. Default: as its version does, which is true since 1.24. */
   keepsStatements?: false
+  /** The role that all its clients have. Default: the superuser. */
+  role?: string
   /** More settings, as in the section [pgbouncer] of its file. */
   settings?: Record<string, string>
 }
@@ -73,7 +75,7 @@ function configuration(options: PgBouncerOptions, port: number): string {
     ...options.settings,
   }
   const settings = Object.entries(all).map(([name, value]) => `${name} = ${value}`)
-  const database = `* = host=127.0.0.1 port=${options.port} user=${SUPERUSER}`
+  const database = `* = host=127.0.0.1 port=${options.port} user=${options.role ?? SUPERUSER}`
   return ['[databases]', database, '[pgbouncer]', ...settings, ''].join('\n')
 }
 
