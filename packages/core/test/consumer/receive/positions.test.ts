@@ -23,7 +23,8 @@ async function connect(fixture: ConsumerFixture, start?: SourceStart, options?: 
     context = given
     await once(given.signal, 'abort')
   }
-  await fixture.started({ receiver: { sources: [source], hasHistory: start !== undefined, receive }, ...options })
+  const receiver = { sources: [source], hasHistory: start !== undefined, receive, messageOf: () => undefined }
+  await fixture.started({ receiver, ...options })
   const { store, positions } = await vi.waitUntil(() => context, 30_000)
   const read = async (from: bigint, to: bigint, messages: readonly ReceivedMessage[], through = store) =>
     positions?.storeWith(through, messages, [{ source, part: '0', from, to }])
@@ -78,14 +79,13 @@ test('a batch moves its position in its own commit, never lowers it, and is not 
 })
 
 test.each([
-  ['info', 'the first of its database', ''],
-  ['warn', 'next to another inbox, as after a rename', 'create schema inbox_invoicing'],
-] as const)('a consumer that begins with old messages logs at the level %s if it is %s', async (level, _, setUp) => {
+  [false, 'the first of its database', ''],
+  [true, 'next to another inbox, as after a rename', 'create schema inbox_invoicing'],
+])("a consumer that begins with another producer's old messages warns (%s) if it is %s", async (warns, _, setUp) => {
   await using fixture = await consumerFixture()
   await fixture.pool.query(setUp)
-  const logger = { info: vi.fn(), warn: vi.fn(), error: vi.fn() }
-  await connect(fixture, { at: 'oldest', hasMessages: true }, { logger })
-  expect(logger[level]).toHaveBeenCalledWith(expect.stringContaining('begins with the oldest message'))
+  await connect(fixture, { at: 'oldest', hasMessages: true }, { decode: 'cloudevents' })
+  expect(fixes(fixture).some((fix) => fix.includes('under another name'))).toBe(warns)
 })
 
 test('an uncertain position follows the group with a notice, and is certain afterwards', async () => {
