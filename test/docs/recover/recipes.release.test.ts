@@ -1,4 +1,3 @@
-import { freshDatabase } from '@inorder/harness'
 import { type BrokerName, canStartBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
 import { inorder } from '../../../packages/cli/test/terminal.ts'
