@@ -28,7 +28,9 @@ export const ledger = createConsumer({
       ])
     }),
     async 'money.moved'({ payload }, { tx }) {
-      await tx.query('update balances set balance = balance + $2 where id = $1', [payload.id, payload.amount])
+      const update = 'update balances set balance = balance + $2 where id = $1'
+      const { rowCount } = await tx.query(update, [payload.id, payload.amount])
+      if (rowCount === 0) throw new Error(`The account ${String(payload.id)} has no balance`)
     },
   },
 })

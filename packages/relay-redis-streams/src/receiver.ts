@@ -221,7 +221,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
         if (await passRemoved(link, name, stream))
           notice?.(
             `Redis had removed the oldest entries of the stream ${base} before the consumer ${owner} began to read it.`,
-            'If the consumer needs those events, copy them from the outbox with the command repair and its option --published-from.',
+            'If the consumer needs those events, give it its past with the command backfill.',
             logged.signal,
           )
     })
