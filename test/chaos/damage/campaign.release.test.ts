@@ -115,7 +115,7 @@ async function playCampaign(route: Route, random: Random): Promise<void> {
     },
     async () => {
       const ledger = await new ConsumerFixture(shop, { name: 'ledger', url: await freshDatabase(), route }).deploy()
-      expect(await recover('late start of a consumer that needs the history', ledger)).toContain('repair')
+      expect(await recover('late start of a consumer that needs the history', ledger)).toContain('backfill')
       await ledger.stop()
     },
     async () => {

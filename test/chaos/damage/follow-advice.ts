@@ -15,9 +15,9 @@ export async function followAdvice(shop: ShopFixture, consumer: ConsumerFixture)
   const done: string[] = []
   let transcript = ''
 
-  async function run(command: string): Promise<{ code: number; text: string }> {
+  async function run(command: string, ...more: string[]): Promise<{ code: number; text: string }> {
     const env = { DATABASE_URL: shop.url, INORDER_CONSUMERS: `${name}=${url}` }
-    const { code, stdout, stderr } = await inorder(command.split(' '), { env })
+    const { code, stdout, stderr } = await inorder([...command.split(' '), ...more], { env })
     transcript += `\n$ inorder ${command}\n${stdout}${code > 1 ? stderr : ''}`
     return { code, text: stdout }
   }
@@ -30,15 +30,16 @@ export async function followAdvice(shop: ShopFixture, consumer: ConsumerFixture)
     const action = firstAdvice(verify.text + status.text, name)
     if (action === undefined || done.length === mostActions)
       throw new Error(`The advice of the tools did not bring ${name} back:\n${transcript}`)
-    expect((await run(`${action} --yes`)).code, transcript).toBe(0)
+    const reset = action.startsWith('backfill') ? ['--reset', 'truncate invoice_lines, order_states'] : []
+    expect((await run(`${action} --yes`, ...reset)).code, transcript).toBe(0)
     done.push(action.replace(/ .*/, ''))
   }
 }
 
-/** The advice to copy the history is a sentence, and not a command. */
+/** The advice to run a backfill is a sentence, and not a command. */
 function firstAdvice(text: string, name: string): string | undefined {
-  const [, historyFrom] = /Later events of their keys are held[^]*? --published-from (\S+Z)/.exec(text) ?? []
-  if (historyFrom !== undefined) return `repair --consumer ${name} --published-from ${historyFrom}`
+  if (/waits for a backfill|Later events of their keys are held[^]*? run a backfill/.test(text))
+    return `backfill --consumer ${name} --topic orders`
   const [, command] = /^ +inorder ((?:repair|replay|requeue|discard) .*)/m.exec(text) ?? []
   return command
 }
