@@ -51,9 +51,9 @@ export const backfill: Benchmark = {
         },
       ],
       figures: [
-        ...ofQuery.map(
-          ({ name, ratio }): Figure => ({ name, value: ratio, unit: '', target: { atMost: 3, tolerance: 0 } }),
-        ),
+        ...results
+          .filter(({ way }) => way !== 'plain loop')
+          .map(({ name, ratio }): Figure => ({ name, value: ratio, unit: '', target: { atMost: 3, tolerance: 0 } })),
         { name: 'heap with ten times the rows', value: growth, unit: '', target: { atMost: 1, tolerance: 0.1 } },
       ],
       environment: server.environment,
