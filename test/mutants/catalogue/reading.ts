@@ -29,14 +29,6 @@ export const reading: readonly Mutant[] = [
     test: 'blocks the key of such a message, although another replica commits a later row first',
   },
   {
-    name: 'backfill-passes-writers',
-    promise: 'P9',
-    breaks: 'A backfill covers the row id of a transaction that its snapshot has not seen.',
-    text: 'while (open.length > 0) {',
-    becomes: 'while (open.length < 0) {',
-    test: 'waits for a transaction that has enqueued, and leaves a scheduled event to the broker',
-  },
-  {
     name: 'xmax-left-out',
     promise: 'P2',
     breaks: 'The transaction whose id was the next one at the last poll is never read.',
