@@ -17,7 +17,7 @@ export interface ChosenStart {
 /**
  * Runs the trigger `choose_start`. If the consumer has continued a group, then `startAt` would have left out nothing, and no time applies.
  *
- * Parameters: $1 the relay, $2 the start as JSON, $3 the sources that have a history. Locks: the relay's row, and those of the trigger.
+ * Parameters: $1 the relay, $2 the start as JSON, $3 the sources that have a history. Locks: the relay's row, and the rows that the trigger changes.
  */
 export function chooseStartStatement(
   names: Names,
