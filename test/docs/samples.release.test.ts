@@ -8,7 +8,7 @@ import pg from 'pg'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { openHandlers } from '../../docs/samples/how-to/background-handlers.ts'
 import { openDashboard } from '../../docs/samples/how-to/dashboard.ts'
-import { openPeople } from '../../docs/samples/how-to/delete-events.ts'
+import { openOutbox } from '../../docs/samples/how-to/delete-events.ts'
 import { relayTenants } from '../../docs/samples/how-to/many-outboxes.ts'
 import { CurrentPrometheusExporter } from '../../docs/samples/how-to/prometheus-exporter.ts'
 
@@ -78,15 +78,11 @@ test('with the sample handlers, the jobs of a new type outlast a rolling deploym
   expect(users.map((user) => sent.filter((email) => email.startsWith(user)))).toEqual(users.map(emailsOf))
 })
 
-test('the sample for deleting events erases only one person, and keeps events for 3 days', async () => {
+test('the sample for deleting events keeps them for 3 days', async () => {
   const { pool, publisher, operator } = await stand()
-  const { outbox, relay, erasePerson } = openPeople(pool, publisher)
+  const { outbox, relay } = openOutbox(pool, publisher)
   onTestFinished(() => outbox.close())
-  const events = ['person-7', 'person-8'].map((key) => ({ topic: 'people', key, payload: { name: key } }))
-  await outbox.transaction((tx) => outbox.enqueue(tx, events))
   await relay.drain()
-  await erasePerson('person-7')
-  expect((await pool.query('select key from outbox.events where payload is null')).rows).toEqual([{ key: 'person-7' }])
   const { retentions } = await operator.purge({ dryRun: true })
   expect(retentions).toMatchObject([{ retainPublishedMs: 259_200_000 }])
 })

@@ -37,7 +37,7 @@ describe('the command line on an inbox', () => {
     ['requeue 3 --dry-run', /^requeue would change 1 event.\n$/],
     ['replay 2 --dry-run', 'takes effect a second time'],
     ['discard 3 --dry-run', 'never handled'],
-    ['erase --key p --dry-run', /still wait for their handler are skipped.*The inbox keeps 1/s],
+    ['erase --topic orders --key p --dry-run', /still wait for their handler are skipped.*The inbox keeps 1/s],
     ['purge --retain-days 0 --dry-run', /14 days, as the consumer asked.*takes effect again/s],
     ['purge --retain-days 0 --force --dry-run', /would delete 1 event.*takes effect again/s],
     ['backoff', 'A consumer has its options in its code'],
@@ -47,7 +47,7 @@ describe('the command line on an inbox', () => {
     expect(text).not.toMatch(/relay|publish|outbox|destination/i)
   })
 
-  it.each(['status', 'doctor', 'why 99', 'erase --key p --dry-run'])(
+  it.each(['status', 'doctor', 'why 99', 'erase --topic orders --key p --dry-run'])(
     'prints commands that work in %s',
     async (line) => {
       const printed = textOf(await inBilling(line)).match(/(?<=inorder )[a-z][^`\n]*/g) ?? []

@@ -103,8 +103,8 @@ describe('ten times the history costs at most twice the buffers', () => {
       ['why overtaken --json', /"laterPublished":\{"events":1,"keys":1,"atLeast":false/],
       ['why no-such-key', /no event with this key/i],
       ['events --key overtaken --schema inbox_billing', /handled.*failed/s],
-      ['replay --key old --dry-run --json', /"matched":1\b/],
-      ['erase --key stuck --dry-run --json', /"skipped":2\b/],
+      ['replay --topic orders --key old --dry-run --json', /"matched":1\b/],
+      ['erase --topic orders --key stuck --dry-run --json', /"skipped":2\b/],
       ['requeue --key broken --dry-run --json', /"matched":1,"leftOut":0/],
       ['requeue --key overtaken --dry-run --json', /"matched":0,"leftOut":1/],
     ])('for %s', expectSameCost)

@@ -21,7 +21,7 @@ test('an event that is retried without counted attempts is named with its last e
   const said = async (...command: string[]): Promise<string> => (await cli(...command)).stdout
   await expect
     .poll(() => said('why', '1'))
-    .toMatch(/^retrying: It failed .*did not answer.* \(no attempt was counted\)/)
+    .toMatch(/^retrying: It was tried .*did not answer.* \(no attempt was counted\)/)
   expect(await said('why', '5')).toMatch(/^blocked: It is blocked by #1 of its key, .*did not answer/)
   expect((await said('why', '1')) + (await said('why', '5'))).not.toContain('discard')
   for (const command of [['lanes'], ['failed', 'groups']])

@@ -48,7 +48,9 @@ it('verify waits while events from before the pause arrive, but not for delayed 
   )
   expect(await stepOf(ends)).toContain('may still be reading its backlog')
   await ends.shop.pool.query(`update outbox.events set ready_at = now(), published_at = now() where payload = 'a2'`)
-  expect((await ends.verify()).stdout).toMatch(/1 unhandled: paused in the inbox\.\n.*expired.*erased.*inorder resume/s)
+  expect((await ends.verify()).stdout).toMatch(
+    /1 unhandled: paused in the inbox\.\n.*expired.*discarded.*inorder resume/s,
+  )
 })
 
 it('verify resumes only its own pauses, and only when it has compared every topic', async () => {

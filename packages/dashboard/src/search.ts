@@ -1,4 +1,5 @@
-import type { BlockedKey, EventFacts } from '@inorder/core'
+import type { BlockedKey, EventFacts, Why } from '@inorder/core'
+import { isUuid } from '@inorder/core/internal'
 import { findKey } from './find-key.ts'
 import { address } from './links.ts'
 import { isState } from './pages/events.ts'
@@ -11,28 +12,38 @@ export interface Found {
   readonly similar: readonly BlockedKey[]
   /** Where the search for the key continues, if its time ran out. */
   readonly nextBefore: string | null
+  /** Says who has discarded the event with this id. */
+  readonly discard?: string | undefined
 }
 
 /** The row id in a search such as `#42`. */
 export const rowIdOf = (query: string): string | undefined => /^#(\d{1,18})$/.exec(query)?.[1]
 
+const discardIn = ({ state, sentence }: Why): string | undefined => (state === 'discarded' ? sentence : undefined)
+
 /** Finds a row by its id, or else the open and the recent events that the text may mean. Its cost is bounded. */
 export async function searchRecent({ operator }: Place, query: string): Promise<Found> {
   const id = rowIdOf(query)
   if (id !== undefined) {
-    const { event } = await operator.why({ id })
-    return { events: event === undefined ? [] : [event], similar: [], nextBefore: null }
+    const why = await operator.why({ id })
+    return {
+      events: why.event === undefined ? [] : [why.event],
+      similar: [],
+      nextBefore: null,
+      discard: discardIn(why),
+    }
   }
   const events = await operator.find(query)
+  const discard = events.length === 0 && isUuid(query) ? discardIn(await operator.why({ eventId: query })) : undefined
   const { keys } = await operator.blockedKeys({ limit: 100 })
-  return { events, similar: keys.filter(({ blockedBy }) => isSimilar(blockedBy.key, query)), nextBefore: null }
+  return { events, similar: keys.filter(({ blockedBy }) => isSimilar(blockedBy.key, query)), nextBefore: null, discard }
 }
 
 /** Also searches the whole table for a key. A number may be an old key, and also the id of a row or a part of an error. */
 export async function searchAll(place: Place, query: string): Promise<Found> {
   const recent = await searchRecent(place, query)
   const isKnown = recent.events.some(({ key, topic, type, eventId }) => [key, topic, type, eventId].includes(query))
-  if (isKnown || isState(query.toLowerCase())) return recent
+  if (isKnown || recent.discard !== undefined || isState(query.toLowerCase())) return recent
   const { rows, nextBefore } = await findKey(place.source, { key: query })
   return { ...recent, events: [...rows, ...recent.events], nextBefore }
 }

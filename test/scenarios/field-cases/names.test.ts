@@ -47,7 +47,9 @@ describe('an empty search_path, with an outbox whose schema needs quotes', { tim
       await enqueue('bad', 'discarded')
       await drain()
       fault.end()
-      expect(await operator.discard({ key: 'bad', status: 'failed', cause: 'nothing like it' })).toMatchObject({
+      expect(
+        await operator.discard({ topic: 'orders', key: 'bad', status: 'failed', cause: 'nothing like it' }),
+      ).toMatchObject({
         changed: 0,
       })
       const { rows } = await pool.query<{ id: string }>(
@@ -58,7 +60,7 @@ describe('an empty search_path, with an outbox whose schema needs quotes', { tim
       await enqueue('later', 'rescheduled')
       await operator.reschedule({ key: 'later' }, { at: 'now' })
       await drain()
-      await operator.replay({ key: 'later' })
+      await operator.replay({ topic: 'orders', key: 'later' })
       await drain({ group: 'a "group"' })
       expect(broker.deliveries.map(json)).toEqual([
         'first',

@@ -47,10 +47,10 @@ describe('erase in an inbox', () => {
   it('of a key counts the unreadable messages that it leaves, and reaches them by their topic', async () => {
     await using fixture = await consumerFixture()
     const operator = (await poisoned(fixture)).operator(jane)
-    expect(await operator.erase({ key: 'p' })).toMatchObject({ changed: 0, skipped: 2, unreadable: 1 })
+    expect(await operator.erase({ topic: 'orders', key: 'p' })).toMatchObject({ changed: 0, skipped: 2, unreadable: 1 })
     expect(await operator.erase({ topic: 'inorder.unreadable' })).toMatchObject({ changed: 1 })
     expect(await operator.content({ id: '1' })).toMatchObject({ payload: null, headers: {} })
-    expect(await operator.erase({ key: 'a' })).not.toHaveProperty('unreadable')
+    expect(await operator.erase({ topic: 'orders', key: 'a' })).not.toHaveProperty('unreadable')
   })
 })
 
@@ -62,7 +62,7 @@ describe('an action in an inbox', () => {
     await replica.store([message('a1'), message('a2')])
     await replica.drain()
     await operator.erase({ ids: ['1'] })
-    const { changed, duplicateRisk } = await operator.replay({ key: 'a' })
+    const { changed, duplicateRisk } = await operator.replay({ topic: 'orders', key: 'a' })
     expect([changed, duplicateRisk?.sentence]).toEqual([1, expect.stringContaining('runs the handlers again')])
     await expect.poll(() => fixture.effects()).toEqual(['a1', 'a2', 'a2'])
   })

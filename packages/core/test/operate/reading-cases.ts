@@ -12,8 +12,8 @@ import {
   maxBefore,
 } from '../../src/operate/inspect/event-facts.sql.ts'
 import {
-  failureGroupsStatement,
-  groupMembersStatement,
+  failedPageStatement,
+  failedRowsStatement,
   progressStatement,
 } from '../../src/operate/inspect/failure-groups.sql.ts'
 import { listAuditStatement } from '../../src/operate/inspect/list-audit.sql.ts'
@@ -101,14 +101,14 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
       },
     },
     'failures by cause': {
-      statement: () => failureGroupsStatement(names)(null, looked),
+      statement: () => failedRowsStatement(names)(null, looked),
       expected: {
         indexes: { held: 'held', ended: 'failed', latest: 'events_pkey' },
         buffers: pages({ scans: 100, rows: looked + 100 }),
       },
     },
     'members of a group': {
-      statement: () => groupMembersStatement(names)('none', null, 4_000_000_000_000, null),
+      statement: () => failedPageStatement(names)(null, 4_000_000_000_000, null),
       expected: { indexes: { e: 'failed' }, buffers: pages({ scans: 1, rows: looked }) },
     },
     'the progress of requeued events': {
@@ -190,7 +190,7 @@ export const floodCases: Readonly<Record<string, readonly [Statement, rows: numb
   vitals: [vitalsStatement(names, inbox), lookedAtForBacklog * 2],
   'blocked keys': [stoppedLanesStatement(names, inbox)(null, listed), listed],
   milestones: [milestonesStatement(names, inbox), 1],
-  'failures by cause': [failureGroupsStatement(names, inbox)(null, 100), 100],
+  'failures by cause': [failedRowsStatement(names, inbox)(null, 100), 100],
   search: [findEventsStatement(names, inbox)('none', listed), 2 * scannedRows],
   'unreadable messages': [countUnreadableStatement(names), looked],
 }

@@ -1,6 +1,6 @@
 import type { Statement } from '../../contract/sql-client.ts'
 import { onPrimarySql } from '../../postgres/connection/session.sql.ts'
-import { backfillLockSql, isWaitingPauseSql } from '../../postgres/schema/backfill-marks.sql.ts'
+import { isWaitingPauseSql } from '../../postgres/schema/backfill-marks.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 
 /** Lists the topics that wait because the consumer has joined late. No parameters. Reads `holds`. Locks: none. */
@@ -29,11 +29,4 @@ export function chooseStartStatement(
   when exists (select from ${names.quotedSchema}.sources where name = any($3::text[]) and began not in ('oldest', 'time')) then '{}'
   else $2::text::jsonb end) where id = $1::text`
   return { text, values: [relay, JSON.stringify(start), sources] }
-}
-
-/** Has a row while a backfill runs. No parameters. Reads `pg_locks`. Locks: none. */
-export function runningBackfillStatement(names: Names): Statement {
-  const text = `select ${onPrimarySql} from pg_locks where locktype = 'advisory' and objsubid = 1 and granted
-  and database = (select oid from pg_database where datname = current_database()) and (classid::bigint << 32 | objid::bigint) = ${backfillLockSql(names)}`
-  return { text, values: [] }
 }

@@ -4,16 +4,12 @@ import { sleep } from '../../kit/waits.ts'
 import { isSilence } from '../../postgres/connection/connection.ts'
 import { retryPauseMs } from '../../postgres/connection/pace.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
+import { runningBackfillStatement } from '../../postgres/schema/backfill-marks.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { joinedLate } from '../../postgres/schema/vocabulary.ts'
 import type { ConsumerSettings } from '../consumer-options.ts'
 import type { Notices } from '../observer.ts'
-import {
-  type ChosenStart,
-  chooseStartStatement,
-  runningBackfillStatement,
-  waitingTopicsStatement,
-} from './backfill-waits.sql.ts'
+import { type ChosenStart, chooseStartStatement, waitingTopicsStatement } from './backfill-waits.sql.ts'
 import { offeredAtOf } from './read-message.ts'
 
 export interface BackfillWaitsOptions {

@@ -1,10 +1,7 @@
 import type { JudgedDelivery } from '../verify/comparison.ts'
-import type { SentRow } from '../verify/deliveries.sql.ts'
+import { nameOf, type SentRow } from '../verify/deliveries.sql.ts'
 import { KeyCounts } from './key-counts.ts'
 import { dueAtOf, isDelayed } from './producer-order.ts'
-
-/** Names the key of an event together with its topic. */
-export const nameOf = ({ topic, key }: SentRow): string => JSON.stringify([topic, key])
 
 /** Finds the absent events of whose key a later event has taken effect. It gets all events of an outbox by rising id, and does no I/O. */
 export class OvertakenEvents {

@@ -1,5 +1,6 @@
 import type { AllInboxes } from './all-inboxes.ts'
 import { readSent, type SentRow, sentRows, sentStatement } from './deliveries.sql.ts'
+import { Erasures } from './erasures.ts'
 import { wasUnreceived } from './expectation.ts'
 import { judgeOvertakings } from './find-disorders.ts'
 import { HeldKeys, isAwaited } from './held-keys.ts'
@@ -27,8 +28,13 @@ interface OutboxCheck extends AllInboxes {
 /** Looks every event of an outbox up in the inboxes. Then it reads those keys again whose order is in doubt. The tally gets the results. */
 export async function checkOutbox(check: OutboxCheck): Promise<void> {
   const splits = new SplitKeys(check.tally.maxProblems)
-  const sieve = await findOutcomes(check, splits)
+  const erasures = new Erasures((kind, sent) => check.tally.addErasure(kind, sent))
+  const sieve = await findOutcomes(check, splits, erasures)
   for (const marks of sieve.suspects()) await checkOrder(check, marks)
+  if (erasures.needsSecondPass)
+    await compare(check, { phase: 'order', only: (sent) => erasures.isInDoubt(sent) }, (page) => {
+      for (const delivery of page) erasures.judge(delivery)
+    })
   while (splits.nextPass())
     await compare(check, { phase: 'order', only: (sent) => splits.isOfPass(sent) }, (page) => {
       for (const delivery of page) splits.add(delivery)
@@ -57,7 +63,7 @@ async function compare(
   })
 }
 
-async function findOutcomes(check: OutboxCheck, splits: SplitKeys): Promise<OrderSieve> {
+async function findOutcomes(check: OutboxCheck, splits: SplitKeys, erasures: Erasures): Promise<OrderSieve> {
   const [sieve, heldKeys, { tally, inboxes }] = [new OrderSieve(), new HeldKeys(), check]
   const reach = tally.counts.handled + check.reach
   function add(delivery: JointDelivery): void {
@@ -70,6 +76,7 @@ async function findOutcomes(check: OutboxCheck, splits: SplitKeys): Promise<Orde
     if (lack !== undefined) tally.beforeHeld[lack] += 1
     if (isAwaited(delivery)) tally.awaited += 1
     if (inboxes.length > 1) splits.add(delivery)
+    erasures.find(delivery)
   }
   await compare(check, { phase: 'events' }, (page) => page.forEach(add))
   return sieve

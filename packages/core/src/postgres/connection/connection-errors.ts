@@ -111,24 +111,28 @@ export function explainConnection(error: unknown, { during, afterOutage }: Error
     return new OutboxError('OPTIONS_INVALID', `Cannot connect to the database: ${reason}. ${remedy}.`, { cause })
   }
   if (lasting.test(state ?? '')) return error
-  const advice = `${hints[state ?? code] ?? ''}${afterOutage ?? tryAgain}`
-  if (state !== undefined && afterOutage === undefined)
-    return advised(error, new OutboxError('DATABASE_UNREACHABLE', advice))
-  return new OutboxError('DATABASE_UNREACHABLE', `${cannotReach}${reason}. ${advice}`, { cause: error })
+  const hint = hints[state ?? code] ?? ''
+  const advice = `${hint}${afterOutage ?? tryAgain}`
+  const explained =
+    state !== undefined && afterOutage === undefined
+      ? advised(error, new OutboxError('DATABASE_UNREACHABLE', advice))
+      : new OutboxError('DATABASE_UNREACHABLE', `Cannot reach the database: ${reason}. ${advice}`, { cause: error })
+  const outage = errorText(`${reason}. ${hint}`.replace(/\. $/, ''))
+  Reflect.defineProperty(explained as object, 'outage', { value: outage, configurable: true })
+  return explained
 }
 
-const cannotReach = 'Cannot reach the database: '
 const tryAgain = 'Try again when it is back.'
 /** Advice after an outage, for a call that only reads. */
 export const lookAgain: string = `Nothing was changed. ${tryAgain}`
 
 /**
  * Words an outage for the log of a relay or a consumer. They retry by themselves, so the reader must not be told to try again.
- * Returns undefined for an error that does not have this advice.
+ * It reads the field `outage`, in which `explainConnection` has put the reason without that advice, and returns undefined for other errors.
  */
 export function outageText(error: unknown): string | undefined {
-  const [reason = '', afterAdvice] = reasonOf(error).split(`. ${tryAgain}`)
-  return afterAdvice === '' ? `the database is unavailable (${errorText(reason.replace(cannotReach, ''))})` : undefined
+  const { outage } = Object(error) as { outage?: string }
+  return outage === undefined ? undefined : `the database is unavailable (${outage})`
 }
 
 /** These faults can end by themselves, but a wrong address or too many replicas cause them too. */

@@ -1,4 +1,6 @@
 import { randomUUID } from 'node:crypto'
+import type { Statement } from '../../contract/sql-client.ts'
+import { onPrimarySql } from '../connection/session.sql.ts'
 import { type Names, quoteLiteral } from './names.ts'
 
 // A backfill and the wait for it leave these marks in an inbox. They are stored data, so they never change.
@@ -23,6 +25,13 @@ export function isCoveredSql({ quotedSchema }: Names, topic: string, outboxId: s
 /** The key of the advisory lock that a backfill has until its commit. */
 export function backfillLockSql(names: Names): string {
   return `hashtextextended(${quoteLiteral(`inorder:${names.schema}`)}, 22)`
+}
+
+/** Has a row while a backfill runs. No parameters. Reads `pg_locks`. Locks: none. */
+export function runningBackfillStatement(names: Names): Statement {
+  const text = `select ${onPrimarySql} from pg_locks where locktype = 'advisory' and objsubid = 1 and granted
+  and database = (select oid from pg_database where datname = current_database()) and (classid::bigint << 32 | objid::bigint) = ${backfillLockSql(names)}`
+  return { text, values: [] }
 }
 
 const queryIdStart = 'bacf1111-'

@@ -68,6 +68,8 @@ export interface Delayed {
   readonly is: 'delayed'
   readonly by: string
   readonly eventId: string
+  /** An operator who wants the event now changes this time in its row. */
+  readonly readyAtMs: number
   readonly until: number
   readonly destination: string
   /** The event failed while its destination was silent, so the destination's next acknowledgement ends the delay. */

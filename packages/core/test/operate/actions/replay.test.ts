@@ -67,7 +67,7 @@ describe('replay', () => {
       key: `case n when 10 then 'first' when 59999 then 'first' else 'k' || n end`,
     })
     const report = await fixture.operator.replay(
-      { key: 'first', publishedTo: new Date(Date.now() - 3_600_000) },
+      { topic: 'orders', key: 'first', publishedTo: new Date(Date.now() - 3_600_000) },
       { dryRun: true },
     )
     expect(report).toMatchObject({ matched: 1, laterPublished: { events: 1, keys: 1, atLeast: true } })

@@ -233,7 +233,7 @@ describe('events', () => {
         const rest = await scanEvents(fixture.watched, filter, { before: first.nextBefore ?? '' })
         expect([[...first.rows, ...rest.rows], rest.nextBefore], where).toMatchObject([rows, null])
       }
-      expect(await operator.erase({ key }, { dryRun: true })).toMatchObject({ matched: 3, skipped: 15 })
+      expect(await operator.erase({ topic: 't1', key }, { dryRun: true })).toMatchObject({ matched: 2, skipped: 10 })
     }
     await expectAllPages()
     await pool.query(createKeyIndexSql(namesOf('outbox')))

@@ -1,20 +1,11 @@
 import { commandFor } from '../../../kit/printed-command.ts'
 import { capital, forgottenAdvice, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { amount, plural } from '../../../kit/wording.ts'
-import { isErased, mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
+import { mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
 import type { Released } from '../../actions/consequences.sql.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { rowsIn, sum, total, type VerdictFacts } from '../facts.ts'
-import {
-  blocksNothing,
-  eventName,
-  lastError,
-  time,
-  times,
-  toRequeue,
-  toRequeueGroup,
-  wouldBeEmpty,
-} from '../phrases.ts'
+import { blocksNothing, eventName, lastError, time, times, toRequeue, toRequeueGroup } from '../phrases.ts'
 import { maxBehind } from '../../inspect/stopped-lanes.sql.ts'
 import type { Judged } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
@@ -62,6 +53,6 @@ export function whyHeld(event: EventFacts, released: Released | undefined, terms
   return {
     state: 'held',
     sentence: `It failed ${times(event.attempts)} and ${effect}. Last error: ${lastError(event)}`,
-    action: isErased(event) ? wouldBeEmpty : toRequeue(event, terms),
+    action: toRequeue(event, terms),
   }
 }

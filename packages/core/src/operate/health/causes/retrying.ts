@@ -75,11 +75,8 @@ export function whyRetrying(
   if (availableAtMs !== null && (retried !== undefined || availableAtMs > nowMs))
     return {
       state: 'retrying',
-      sentence: `It failed ${times(attempts)}${retried === undefined ? ofMost(line?.owner) : ''}. The ${terms.relay} retries it ${inSpan(availableAtMs - nowMs)}. Last error: ${lastError(retried ?? event, failures)}`,
-      action:
-        retried === undefined
-          ? `Fix the cause, and wait for the next attempt. ${toRetryNow(event, terms)}`
-          : 'Fix the cause and wait for that try.',
+      sentence: `It ${retried === undefined ? `failed ${times(attempts)}${ofMost(line?.owner)}` : `was tried ${times(attempts)}`}. The ${terms.relay} retries it ${inSpan(availableAtMs - nowMs)}. Last error: ${lastError(retried ?? event, failures)}`,
+      action: `Fix the cause, and wait for the next attempt. ${toRetryNow(event, terms)}`,
     }
   return undefined
 }

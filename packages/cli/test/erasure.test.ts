@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest'
+import { backfillEnds } from './backfill-ends.ts'
+import { objects } from './terminal.ts'
+
+/** The outbox has published `a1 a2 b1`, and the consumer has handled only the given events. */
+async function afterDelivery(labels: string) {
+  const ends = await backfillEnds()
+  const replica = await ends.start({ startAt: 'oldest' }, { sources: [{ broker: 'test', name: 'orders' }] })
+  await ends.send('z1')
+  await replica.deliver('z1')
+  await ends.send('a1 a2 b1')
+  await replica.deliver(labels)
+  const verify = (...flags: string[]) => ends.cli('verify', '--grace', '0', ...flags)
+  return { ...ends, verify }
+}
+
+describe('verify after an erasure in the outbox', () => {
+  it('fails while the inbox has the content, names the key, and passes after the command that it prints', async () => {
+    const { shop, verify, cli } = await afterDelivery('a1 a2 b1')
+    await shop.cli('erase', '2', '--yes')
+    expect(objects(await verify('--json'))).toMatchObject([
+      { ok: false, unerased: 1, erasures: [{ kind: 'unerased', key: 'a' }] },
+    ])
+    const lastLine = (await verify()).stdout.trimEnd().split('\n').at(-1) ?? ''
+    expect(lastLine).toContain('orders/a')
+    await cli('erase', /--event-id (\S+)/.exec(lastLine)?.[1] ?? '', '--yes')
+    expect((await verify()).code).toBe(0)
+  })
+
+  it('fails for an erased event that the consumer lacks, until a repair gives it up', async () => {
+    const { shop, verify, cli } = await afterDelivery('a1 b1')
+    await shop.cli('erase', '3', '--yes')
+    const { code, stdout } = await verify()
+    expect([code, stdout]).toEqual([
+      1,
+      expect.stringMatching(/may have deleted a key \(orders\/a\).*--give-up unknown/),
+    ])
+    expect(objects(await cli('repair', '--give-up', 'unknown', '--yes', '--json'))).toMatchObject([{ givenUp: 1 }])
+    expect((await verify()).code).toBe(0)
+  })
+
+  it('passes if a later event of the key of the lacking event has taken effect', async () => {
+    const { shop, verify } = await afterDelivery('a2 b1')
+    await shop.cli('erase', '2', '--yes')
+    expect(objects(await verify('--json'))).toMatchObject([{ ok: true, counts: { erased: 1 }, lostErased: 0 }])
+  })
+
+  it('does not judge a key whose deletion is still in flight', async () => {
+    const { shop, cli } = await afterDelivery('a1 b1')
+    await shop.cli('erase', '2', '--yes')
+    expect(objects(await cli('verify', '--json'))).toMatchObject([{ ok: true, unerased: 0 }])
+  })
+})
+
+it.each(['erase', 'discard', 'replay'])('%s names --topic when it refuses a key without a topic', async (verb) => {
+  const { shop } = await backfillEnds()
+  expect(await shop.cli(verb, '--key', '7', '--yes')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('--topic') as string,
+  })
+})
+
+it('a requeue does not send an erased dead letter, and a backfill does not start during a replay', async () => {
+  const { shop, send, start, backfill } = await backfillEnds()
+  await send('a1', { status: `'held'`, published_at: 'null', failed_at: 'now()' })
+  await shop.cli('erase', '1', '--yes')
+  expect(objects(await shop.cli('requeue', '--all', '--yes', '--json'))).toMatchObject([{ changed: 0 }])
+  const reason = 'replay 60fc0b44-fb5a-4315-9d85-271cce6af7ba'
+  await (await start()).operator({ actor: 'jane' }).pause({ topic: 'orders' }, { reason })
+  expect((await backfill()).stderr).toContain('A replay has paused the topic orders')
+})

@@ -1,0 +1,73 @@
+import { createHash } from 'node:crypto'
+
+// No list can say which part of an error is a name from the code, and which is a value from an event. So the failed events decide:
+//
+// 1. Errors have the same shape if they differ only in words that may be values. Such a word is quoted, has a digit, or has a capital
+//    after a small letter.
+// 2. Within a shape, such a word is a name if the events repeat a few spellings of it. Names divide the shape into groups.
+//
+// A fingerprint is the hash of a shape. If the shape has names, their positions and their hash follow. So a fingerprint selects the same
+// events after other groups have been requeued.
+
+/** A name has at most this many spellings, and there are at least twice as many events as spellings. */
+const mostSpellings = 5
+
+/** Only the beginning of an error decides. The positions of the values must fit into the bits of a number. */
+const mostOfAShape = { characters: 160, values: 48 }
+
+/** An apostrophe inside a word neither begins nor ends a quotation. The cut of a long error may have removed the closing mark. */
+const opening = String.raw`(?<![\p{L}\p{N}])['"\x60]`
+const words = new RegExp(String.raw`(${opening}).*?(?:\1(?![\p{L}\p{N}])|$)|(?:(?!${opening})\S)+`, 'gsu')
+const mayBeValue = /^['"`]|\p{N}|\p{Ll}\p{Lu}/u
+
+interface ErrorParts {
+  readonly shape: string
+  readonly values: readonly string[]
+}
+
+function partsOf(cause: string): ErrorParts {
+  const values: string[] = []
+  let shape = ''
+  for (const word of cause.match(words) ?? []) {
+    if (shape.length >= mostOfAShape.characters || values.length === mostOfAShape.values) break
+    const isValue = mayBeValue.test(word)
+    if (isValue) values.push(word)
+    shape += isValue ? '\0 ' : `${word} `
+  }
+  return { shape, values }
+}
+
+const hash = (text: string, digits: number): string => createHash('sha256').update(text).digest('hex').slice(0, digits)
+
+/** `names` has one bit for each position. */
+const namesIn = ({ values }: ErrorParts, names: number): string =>
+  values.filter((_, position) => Math.floor(names / 2 ** position) % 2 === 1).join('\0')
+
+function fingerprint(parts: ErrorParts, names: number): string {
+  const ofShape = hash(parts.shape, 12)
+  return names === 0 ? ofShape : `${ofShape}-${names.toString(36)}-${hash(namesIn(parts, names), 8)}`
+}
+
+/** Returns the fingerprint of each of these innermost causes, of which each stands for one event. Pure. */
+export function fingerprintsOf(causes: readonly string[]): string[] {
+  const known = new Map<string, ErrorParts>()
+  const all = causes.map((cause) => known.getOrInsertComputed(cause, partsOf))
+  const found = new Map<ErrorParts, string>()
+  for (const events of Map.groupBy(all, ({ shape }) => shape).values()) {
+    const most = Math.min(mostSpellings, events.length / 2)
+    const different = [...new Set(events)]
+    let names = 0
+    for (const position of (events[0] as ErrorParts).values.keys())
+      if (new Set(different.map(({ values }) => values[position])).size <= most) names += 2 ** position
+    for (const group of Map.groupBy(different, (parts) => namesIn(parts, names)).values()) {
+      const text = fingerprint(group[0] as ErrorParts, names)
+      for (const parts of group) found.set(parts, text)
+    }
+  }
+  return all.map((parts) => found.get(parts) as string)
+}
+
+/** Whether an innermost cause belongs to the group with this fingerprint. Pure. */
+export function isInGroup(group: string, cause: string): boolean {
+  return fingerprint(partsOf(cause), Number.parseInt(group.split('-')[1] ?? '0', 36)) === group
+}

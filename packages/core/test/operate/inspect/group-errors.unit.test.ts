@@ -1,0 +1,49 @@
+import { createHash } from 'node:crypto'
+import { describe, expect, it } from 'vitest'
+import { fingerprintsOf, isInGroup } from '../../../src/operate/inspect/group-errors.ts'
+
+const id = (n: number, form: 'hex' | 'base64'): string =>
+  createHash('sha256')
+    .update(String(n))
+    .digest(form)
+    .replaceAll(/[^a-z\d]/gi, '')
+
+const causes: readonly ((n: number) => string)[] = [
+  (n) => `Order ${n}: missing required field 'address'`,
+  (n) => `Order ${n}: missing required field 'vatId'`,
+  () => 'The tax service responded with 401',
+  () => 'The tax service responded with 500',
+  () => 'connect ECONNREFUSED 10.0.0.1:443',
+  () => 'connect ECONNREFUSED 10.0.0.2:443',
+  () => 'ReferenceError: customerId is not defined',
+  () => 'ReferenceError: orderId is not defined',
+  (n) => `No such customer: cus_${id(n, 'base64').slice(0, 14)}`,
+  (n) => `No tax rate for invoice ${id(n, 'hex').slice(0, 24)}`,
+  (n) => `The shop can't reach '${id(n, 'base64').slice(0, 5).toLowerCase()} O'Brien', who has no account`,
+  (n) => `It answered {"error":"no address","request":"${id(n, 'hex')}"}`,
+  (n) => `It answered {"error":"no country","request":"${id(n, 'hex')}"}`,
+  (n) => `Invalid text "${id(n, 'hex').replaceAll('', ' ').repeat(9)}`.slice(0, 500),
+]
+
+describe('the groups of errors', () => {
+  it.each([2, 4, 30, 3000])('have one cause each, if each cause has %i events', (events) => {
+    const texts = causes.flatMap((cause, index) => Array.from({ length: events }, (_, n) => cause(index * events + n)))
+    const fingerprints = fingerprintsOf(texts)
+    expect(new Set(fingerprints).size).toBe(causes.length)
+    for (const index of causes.keys()) {
+      const members = texts.filter((text) => isInGroup(fingerprints[index * events] ?? '', text))
+      expect(members).toEqual(texts.slice(index * events, (index + 1) * events))
+    }
+  })
+
+  it('keep their fingerprints when another group has been requeued', () => {
+    const [address = [], vatId = []] = causes.map((cause, index) =>
+      Array.from({ length: 20 }, (_, n) => cause(20 * index + n)),
+    )
+    expect(fingerprintsOf(vatId)[0]).toBe(fingerprintsOf([...vatId, ...address])[0])
+  })
+
+  it('match nothing with a fingerprint that is mistyped', () => {
+    expect(['', 'none', 'a-?-b'].some((group) => isInGroup(group, 'Error 1'))).toBe(false)
+  })
+})
