@@ -72,8 +72,10 @@ export function manifestFaults(manifest) {
   const isInsider = INSIDERS.includes(name)
   const others = Object.keys(dependencies).filter((each) => !isInsider || each !== '@inorder/core')
   if (!isProgram && others.length > 0) faults.push(`it depends on ${others.join(', ')}`)
-  if (isInsider && dependencies['@inorder/core'] !== manifest.version)
-    faults.push(`it needs @inorder/core ${manifest.version} exactly, but has ${dependencies['@inorder/core']}`)
+  const needed = { ...(isInsider && { '@inorder/core': undefined }), ...dependencies, ...peerDependencies }
+  for (const [other, range] of Object.entries(needed))
+    if (other.startsWith('@inorder/') && range !== manifest.version)
+      faults.push(`it needs ${other} ${manifest.version} exactly, but has ${range}`)
   if (!isProgram) faults.push(...peerFaults(name, peerDependencies))
   if (manifest.sideEffects !== false) faults.push('"sideEffects" is not false, so bundlers keep unused code')
   if (manifest.engines?.node === undefined) faults.push('"engines" names no Node version')

@@ -14,12 +14,16 @@ function read(...path: string[]): string {
 /** Pages that TypeDoc writes at each build. Their sources are already checked. */
 const pages = ownFiles(docs)
   .filter((path) => path.endsWith('.md') && !/^reference\/api\/|^\.vitepress\//.test(path))
-  .concat(readdirSync(join(root, 'packages')).map((name) => `../packages/${name}/README.md`))
+  .concat(
+    readdirSync(join(root, 'packages')).map((name) => `../packages/${name}/README.md`),
+    '../README.md',
+  )
 
-/** These blocks name no file. readme-snippets.release.test.ts compiles the first kind, and tutorial.release.test.ts runs the other two. */
+/** These blocks name no file. readme-snippets.release.test.ts compiles the first kind, and tutorial.release.test.ts runs the other two. readme-example.release.test.ts runs the README's program. */
 const testedElsewhere: Readonly<Record<string, readonly string[]>> = {
   'manual/6-your-database-library.md': ['ts'],
   'manual/1-tutorial.md': ['js', 'diff'],
+  '../README.md': ['js'],
 }
 
 interface Block {
@@ -56,7 +60,7 @@ describe.each(pages)('the page %s', (page) => {
     for (const command of [...commands, ...inlineCommands(read(docs, page))]) {
       const [, script] = /^npm run ([\w:-]+)/.exec(command) ?? []
       if (script !== undefined) expect(Object.keys(scripts), command).toContain(script)
-      expect(command).toMatch(/^(npm|npx|node|export|docker|git|psql) /)
+      expect(command).toMatch(/^(npm|npx|node|export|docker|git|psql|redis-server) /)
     }
   })
 })

@@ -11,6 +11,7 @@ import { openDashboard } from '../../docs/samples/how-to/dashboard.ts'
 import { openOutbox } from '../../docs/samples/how-to/delete-events.ts'
 import { relayTenants } from '../../docs/samples/how-to/many-outboxes.ts'
 import { CurrentPrometheusExporter } from '../../docs/samples/how-to/prometheus-exporter.ts'
+import { emptyServers, folderInCheckout, savePrograms } from '../scenarios/readme-programs.ts'
 
 async function database(): Promise<pg.Pool> {
   const pool = new pg.Pool({ connectionString: await freshDatabase() })
@@ -122,6 +123,18 @@ test.skipIf(!available('redis', { own: true }))('the samples that publish and co
   const invoices = async (): Promise<unknown> => (await pool.query('select * from invoices')).rows
   await expect.poll(invoices, { timeout: 60_000 }).toEqual([{ order_id: 'order-7', about: '{"total":10}' }])
 })
+
+test.skipIf(!available('redis', { own: true }))(
+  "the README's consumer applies the events of the README's program",
+  async () => {
+    const { env, rows } = await emptyServers()
+    const [program = ''] = savePrograms(folderInCheckout())
+    expect(await startProgram(program, [], { ...process.env, ...env }).end).toMatchObject({ how: 0 })
+    const ledger = startProgram('docs/samples/how-to/ledger.ts', [], { ...process.env, ...env })
+    onTestFinished(() => void ledger.process.kill('SIGKILL'))
+    await expect.poll(() => rows('table balances'), { timeout: 60_000 }).toEqual([{ id: '7', balance: 25 }])
+  },
+)
 
 describe('the sample of a test', async () => {
   const connectionString = await freshDatabase()

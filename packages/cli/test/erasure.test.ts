@@ -40,8 +40,9 @@ describe('verify after an erasure in the outbox', () => {
   })
 
   it('passes if a later event of the key of the lacking event has taken effect', async () => {
-    const { shop, verify } = await afterDelivery('a2 b1')
+    const { shop, verify, cli } = await afterDelivery('a2 b1')
     await shop.cli('erase', '2', '--yes')
+    expect(objects(await cli('repair', '--give-up', 'unknown', '--yes', '--json'))).toMatchObject([{ givenUp: 0 }])
     expect(objects(await verify('--json'))).toMatchObject([{ ok: true, counts: { erased: 1 }, lostErased: 0 }])
   })
 
@@ -65,7 +66,7 @@ it('a requeue does not send an erased dead letter, and a backfill does not start
   await send('a1', { status: `'held'`, published_at: 'null', failed_at: 'now()' })
   await shop.cli('erase', '1', '--yes')
   expect(objects(await shop.cli('requeue', '--all', '--yes', '--json'))).toMatchObject([{ changed: 0 }])
-  const reason = 'replay 60fc0b44-fb5a-4315-9d85-271cce6af7ba'
+  const reason = 'replay 60fc0b44-fb5a-4315-9d85-271cce6af7ba {"topic":"orders"}'
   await (await start()).operator({ actor: 'jane' }).pause({ topic: 'orders' }, { reason })
   expect((await backfill()).stderr).toContain('A replay has paused the topic orders')
 })

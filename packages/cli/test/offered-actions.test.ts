@@ -130,7 +130,7 @@ async function stand(schema: string, needsRelay: boolean) {
   }
 
   const actions = async (): Promise<number> => (await fixture.pool.query(`table ${schema}.audit`)).rows.length
-  return { bringAbout, offersFor, perform, actions, tries, page }
+  return { bringAbout, offersFor, perform, actions, tries, page, pool: fixture.pool }
 }
 
 const verbOf = (offer: string): string | undefined => /(?:verb=|^inorder )(\w+)/.exec(offer)?.[1]
@@ -156,12 +156,14 @@ describe.each(['outbox', 'inbox_billing'] as const)('in the schema %s', (schema)
   )
 
   it('shows the error of an event that is retried without an attempt, and tries it at once on request', async () => {
-    const { bringAbout, perform, tries, page } = await stand(schema, true)
+    const { bringAbout, perform, tries, page, pool } = await stand(schema, true)
     const id = await bringAbout(states['retrying without an attempt'] as State)
     expect(await page('key?topic=orders&key=a')).toContain('the tax service is down')
     expect(await page(`event?id=${id}`)).not.toMatch(/It failed|No attempt failed/)
     const before = tries.length
     await perform(`action?verb=now&id=${id}`)
     await expect.poll(() => tries.length, { timeout: 10_000 }).toBe(before + 1)
+    // With a later time, a repair or a backfill would take the event for a delayed event, and give it another place in its key.
+    expect((await pool.query(`select from ${schema}.events where ready_at > created_at`)).rowCount).toBe(0)
   })
 })

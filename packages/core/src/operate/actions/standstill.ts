@@ -1,7 +1,7 @@
 import { OutboxError } from '../../contract/errors.ts'
 import type { Row, SqlSession } from '../../contract/sql-client.ts'
 import { sleep } from '../../kit/waits.ts'
-import { actionPauseReason, pausingVerb } from '../../postgres/schema/action-pause.sql.ts'
+import { actionPauseReason, pausingAction } from '../../postgres/schema/action-pause.sql.ts'
 import {
   backfillPauseReason,
   runningBackfillStatement,
@@ -35,10 +35,10 @@ export class Standstill {
   readonly #topics = new Set<string>()
   #hasPaused = false
 
-  constructor(parts: OperatorParts, verb: string, action: string) {
+  constructor(parts: OperatorParts, verb: string, action: string, filter: string) {
     this.#parts = parts
     this.#verb = verb
-    this.#reason = actionPauseReason(verb, action)
+    this.#reason = actionPauseReason(verb, action, filter)
   }
 
   /** Reads the keys of the events, and refuses an action whose topic another action has. It changes nothing. */
@@ -127,7 +127,7 @@ export class Standstill {
         refuse(`The consumer waits for a backfill of the topic ${topic}.`, 'Run that backfill first.')
       // A backfill that has found an operator's pause has no pause of its own.
       const isBackfill = reason === backfillPauseReason || (await session.run(runningBackfillStatement(names))).rows[0]
-      refuseBusyTopic(topic, isBackfill ? 'backfill' : pausingVerb(reason))
+      refuseBusyTopic(topic, isBackfill ? 'backfill' : pausingAction(reason)?.verb)
     }
     return rows
   }

@@ -4,7 +4,7 @@ import { fromPg } from '../../../src/index.ts'
 import { consumerFixture, effect, labelOf, message, type Options } from '../../support/consumer-fixture.ts'
 
 const orders = { topic: 'orders' }
-const killedReplay = { reason: 'replay 60fc0b44-fb5a-4315-9d85-271cce6af7ba' }
+const killedReplay = { reason: 'replay 60fc0b44-fb5a-4315-9d85-271cce6af7ba {"topic":"orders"}' }
 
 /** An inbox that has handled these labels. Its replica is stopped, unless the test gives options for it. */
 async function handled(labels: string, options?: Options) {
