@@ -65,6 +65,8 @@ test.skipIf(!available('redis', { own: true }))(
     await shop.query(`create database "${backupUrl.pathname.slice(1)}" template "${liveUrl.pathname.slice(1)}"`)
 
     const deletedAt = await deletePerson(1)
+    // This stands for a request that began after the deletion's transaction, but committed before it.
+    await shop.query("update outbox.events set created_at = $1::timestamptz + '5 ms' where id = 1", [deletedAt])
     await publish()
     await eraseHistory(1, deletedAt)
     const erased = await shop.query('select type from outbox.events where payload is null')

@@ -24,9 +24,12 @@ export function openPeople(pool: pg.Pool) {
   }
 
   async function eraseHistory(id: number, deletedAt: Date): Promise<void> {
-    const filter = { topic: 'people', key: id, createdBefore: deletedAt }
-    const { skipped } = await outbox.operator({ actor: 'support' }).erase(filter, { reason: 'the person asked' })
-    if (skipped > 0) throw new Error(`${skipped} events are not published yet. Try again later.`)
+    const operator = outbox.operator({ actor: 'support' })
+    // A request can begin after the deletion's transaction, and still commit before it.
+    for (const period of [{ createdBefore: deletedAt }, { createdAfter: new Date(deletedAt.getTime() + 1) }]) {
+      const { skipped } = await operator.erase({ topic: 'people', key: id, ...period }, { reason: 'the person asked' })
+      if (skipped > 0) throw new Error(`${skipped} events are not published yet. Try again later.`)
+    }
   }
 
   return { outbox, deletePerson, eraseHistory }

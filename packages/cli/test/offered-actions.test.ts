@@ -155,6 +155,25 @@ describe.each(['outbox', 'inbox_billing'] as const)('in the schema %s', (schema)
     },
   )
 
+  it('retries and discards events beyond the 20 that a relay reports as retried without an attempt', async () => {
+    const { perform, tries, page, pool } = await stand(schema, true)
+    await pool.query(
+      `insert into ${schema}.events (topic, key, payload) select 'orders', n % 30, 'transient' from generate_series(1, 60) n`,
+    )
+    const reported = `select jsonb_array_elements(state -> 'uncounted') ->> 'id' id from ${schema}.relays`
+    await expect
+      .poll(async () => [tries.length, (await pool.query(reported)).rowCount], { timeout: 15_000 })
+      .toEqual([30, 20])
+    const { rows } = await pool.query<{ id: string }>(
+      `select n::text id from generate_series(1, 30) n except ${reported}`,
+    )
+    expect(await page(`event?id=${rows[0]?.id ?? ''}`)).toContain('verb=discard')
+    expect(await perform(`inorder reschedule --topic orders --at now --schema ${schema}`)).toContain(
+      '30 events changed',
+    )
+    await expect.poll(() => tries.length, { timeout: 15_000 }).toBe(60)
+  })
+
   it('shows the error of an event that is retried without an attempt, and tries it at once on request', async () => {
     const { bringAbout, perform, tries, page, pool } = await stand(schema, true)
     const id = await bringAbout(states['retrying without an attempt'] as State)

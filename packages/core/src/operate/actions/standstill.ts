@@ -63,10 +63,10 @@ export class Standstill {
     this.#hasPaused = true
     await session.run(pauseTopicsStatement(names, [...this.#topics].sort(), this.#reason, actor))
     const pauses = await this.#readPauses(session, [...this.#topics])
-    if (pauses[0]?.[4] !== 't') return
-    onWait()
+    const copyMs = pauses[0]?.[4] === 't' ? usualLimits.copyMs : 0
+    if (copyMs > 0) onWait()
     // A replica may begin to handle a row for this long after it has read that row, even if it has not learned of the pause.
-    await sleep(Math.max(0, ...pauses.map(([, , , ageMs]) => usualLimits.copyMs - Number(ageMs))), signal)
+    await sleep(Math.max(0, ...pauses.map(([, , , ageMs]) => copyMs - Number(ageMs))), signal)
     const [lanes, deadline] = [[...this.#idsOfKeys.keys()], performance.now() + statementTimeoutMs]
     for (let from = 0; from < lanes.length && !signal.aborted;) {
       const id = (await session.run(runningHandlerStatement(names, lanes.slice(from, from + overtakenRows))))

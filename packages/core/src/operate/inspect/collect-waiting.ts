@@ -1,20 +1,34 @@
+import { hasUnreportedTries } from '../../contract/relay-state.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
+import type { EventCriteria } from '../filter.sql.ts'
+import { collectedRows, firstOfKeysStatement } from './collect.sql.ts'
 import { collectIds, type Search } from './collect.ts'
 import { queryFacts } from './event-facts.sql.ts'
 import { listRelaysStatement, type RelayFacts } from './list-relays.sql.ts'
 
 /**
  * Finds the events of a filter that wait for a time. The row of an event that is retried without counting attempts does not show that it
- * waits, so such an event is found among those that the relays report.
+ * waits, so such an event is found among those that the relays report. If a report is full, the first event of any key may be one.
  */
 export async function collectWaiting(session: SqlSession, search: Search): Promise<BigInt64Array> {
   const { filter, names } = search
-  const criteria = { ...filter.criteria, only: [...filter.criteria.only, 'waiting' as const] }
-  const waiting = await collectIds(session, { ...search, filter: { ...filter, criteria } })
+  const collect = (only: EventCriteria['only'][number], given = filter.given): Promise<BigInt64Array> =>
+    collectIds(session, {
+      ...search,
+      filter: { ...filter, given, criteria: { ...filter.criteria, only: [...filter.criteria.only, only] } },
+    })
+  const found = new Set(await collect('waiting'))
   const relays = await queryFacts<RelayFacts>(session, listRelaysStatement(names))
-  const values = relays.flatMap(({ live, state }) => (live ? (state.uncounted ?? []) : [])).map(({ id }) => id)
-  if (values.length === 0) return waiting
-  const given = filter.given ?? { column: 'id', values }
-  const matching = await collectIds(session, { ...search, filter: { ...filter, given }, onScanned: () => undefined })
-  return BigInt64Array.from(new Set([...waiting, ...matching.filter((id) => values.includes(String(id)))])).sort()
+  const states = relays.flatMap(({ live, state }) => (live ? state : []))
+  const values = states.flatMap(({ uncounted }) => uncounted ?? []).map(({ id }) => id)
+  if (states.some(hasUnreportedTries)) {
+    const ready = await collect('ready')
+    for (let from = 0; from < ready.length; from += collectedRows) {
+      const ids = Array.from(ready.subarray(from, from + collectedRows), String)
+      for (const [id] of (await session.run(firstOfKeysStatement(names, ids))).rows) found.add(BigInt(id as string))
+    }
+  } else if (values.length > 0)
+    for (const id of await collect('ready', filter.given ?? { column: 'id', values }))
+      if (values.includes(String(id))) found.add(id)
+  return BigInt64Array.from(found).sort()
 }

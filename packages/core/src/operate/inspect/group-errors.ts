@@ -12,12 +12,15 @@ import { createHash } from 'node:crypto'
 /** A name has at most this many spellings, and there are at least twice as many events as spellings. */
 const mostSpellings = 5
 
+/** A few stray errors must not merge large causes. So a name may have more spellings, if the commonest five have this share of the events. */
+const withStrays = { spellings: 20, share: 0.9 }
+
 /** Only the beginning of an error decides. The positions of the values must fit into the bits of a number. */
 const mostOfAShape = { characters: 160, values: 48 }
 
-/** An apostrophe inside a word neither begins nor ends a quotation. The cut of a long error may have removed the closing mark. */
+/** An apostrophe inside a word neither begins nor ends a quotation. The cut of a long error may have removed the closing mark. A slash ends a word. */
 const opening = String.raw`(?<![\p{L}\p{N}])['"\x60]`
-const words = new RegExp(String.raw`(${opening}).*?(?:\1(?![\p{L}\p{N}])|$)|(?:(?!${opening})\S)+`, 'gsu')
+const words = new RegExp(String.raw`(${opening}).*?(?:\1(?![\p{L}\p{N}])|$)|(?:(?!${opening})[^\s/])+/?|/`, 'gsu')
 const mayBeValue = /^['"`]|\p{N}|\p{Ll}\p{Lu}/u
 
 interface ErrorParts {
@@ -48,17 +51,23 @@ function fingerprint(parts: ErrorParts, names: number): string {
   return names === 0 ? ofShape : `${ofShape}-${names.toString(36)}-${hash(namesIn(parts, names), 8)}`
 }
 
+function isName(events: readonly ErrorParts[], position: number): boolean {
+  const counts = new Map<string | undefined, number>()
+  for (const { values } of events)
+    if (counts.set(values[position], (counts.get(values[position]) ?? 0) + 1).size > withStrays.spellings) return false
+  const commonest = [...counts.values()].sort((a, b) => b - a).slice(0, mostSpellings)
+  return 2 * counts.size <= events.length && commonest.reduce((a, b) => a + b) >= withStrays.share * events.length
+}
+
 /** Returns the fingerprint of each of these innermost causes, of which each stands for one event. Pure. */
 export function fingerprintsOf(causes: readonly string[]): string[] {
   const known = new Map<string, ErrorParts>()
   const all = causes.map((cause) => known.getOrInsertComputed(cause, partsOf))
   const found = new Map<ErrorParts, string>()
   for (const events of Map.groupBy(all, ({ shape }) => shape).values()) {
-    const most = Math.min(mostSpellings, events.length / 2)
     const different = [...new Set(events)]
     let names = 0
-    for (const position of (events[0] as ErrorParts).values.keys())
-      if (new Set(different.map(({ values }) => values[position])).size <= most) names += 2 ** position
+    for (const position of (events[0] as ErrorParts).values.keys()) if (isName(events, position)) names += 2 ** position
     for (const group of Map.groupBy(different, (parts) => namesIn(parts, names)).values()) {
       const text = fingerprint(group[0] as ErrorParts, names)
       for (const parts of group) found.set(parts, text)

@@ -13,11 +13,14 @@ const causes: readonly ((n: number) => string)[] = [
   (n) => `Order ${n}: missing required field 'vatId'`,
   () => 'The tax service responded with 401',
   () => 'The tax service responded with 500',
+  (n) => `GET https://crm.example/customers/${n} failed`,
+  (n) => `GET https://crm.example/prices/${n} failed`,
   () => 'connect ECONNREFUSED 10.0.0.1:443',
   () => 'connect ECONNREFUSED 10.0.0.2:443',
   () => 'ReferenceError: customerId is not defined',
   () => 'ReferenceError: orderId is not defined',
-  (n) => `No such customer: cus_${id(n, 'base64').slice(0, 14)}`,
+  // About one in 10,000 random ids has no digit and no capital after a small letter, and gets its own group. These ids all have one.
+  (n) => `No such customer: cus_nF${id(n, 'base64').slice(0, 14)}`,
   (n) => `No tax rate for invoice ${id(n, 'hex').slice(0, 24)}`,
   (n) => `The shop can't reach '${id(n, 'base64').slice(0, 5).toLowerCase()} O'Brien', who has no account`,
   (n) => `It answered {"error":"no address","request":"${id(n, 'hex')}"}`,
@@ -41,6 +44,11 @@ describe('the groups of errors', () => {
       Array.from({ length: 20 }, (_, n) => cause(20 * index + n)),
     )
     expect(fingerprintsOf(vatId)[0]).toBe(fingerprintsOf([...vatId, ...address])[0])
+  })
+
+  it('keep two large causes apart beside a few stray errors', () => {
+    const statuses = [...Array.from({ length: 300 }, (_, n) => (n % 2 === 0 ? 401 : 503)), 400, 404, 409, 429, 500]
+    expect(new Set(fingerprintsOf(statuses.map((status) => `It responded with ${status}`))).size).toBe(7)
   })
 
   it('match nothing with a fingerprint that is mistyped', () => {
