@@ -14,7 +14,7 @@ const ledger = createConsumer({
   handlers: {
     'account.opened': ({ key }, { tx }) => tx.query('insert into balances values ($1, 0)', [key]),
     'money.deposited': (event, { tx }) => {
-      const { amount } = readJson(event) as { amount: number }
+      const { amount } = readJson<{ amount: number }>(event)
       return tx.query('update balances set balance = balance + $2 where id = $1', [event.key, amount])
     },
   },
