@@ -27,8 +27,10 @@ export class GainedSlots {
   readonly #options: GainedSlotsOptions
   readonly #portion: Portion
   #survey: Survey | undefined
-  /** The backlog that the last survey has found, and how many of its events in a row polls have read in vain. */
-  #inherited: (Pick<Survey, 'gained'> & Pick<SlotsBegin, 'lastId' | 'snapshot'> & { inVain: number }) | undefined
+  /** The backlog that the last survey has found, how many of its events polls have yet to read, and how many in a row they have read in vain. */
+  #inherited:
+    | (Pick<Survey, 'gained'> & Pick<SlotsBegin, 'lastId' | 'snapshot'> & { unread: number; inVain: number })
+    | undefined
 
   constructor(options: GainedSlotsOptions) {
     this.#options = options
@@ -84,9 +86,10 @@ export class GainedSlots {
     const ranges = [firstPart, ...laterParts].flatMap((part) => part.ranges)
     const { first, searched } = decideBeginning(ranges, lastId, limits.scan)
     groups.begin(gained, first, snapshot)
-    this.#inherited = { gained, lastId, snapshot, inVain: 0 }
+    const unread = ranges.reduce((sum, { events }) => sum + events, 0)
+    this.#inherited = { gained, lastId, snapshot, unread, inVain: 0 }
     this.search(hasMoreHeld ? gained.keys() : searched)
-    return ranges.reduce((sum, { events }) => sum + events, 0)
+    return unread
   }
 
   /** Finds keys that need not wait for the end of the survey. It includes the slots that were gained since that survey began. */
@@ -105,7 +108,9 @@ export class GainedSlots {
     const inherited = this.#inherited
     if (inherited === undefined) return
     inherited.inVain = page.queued * rowsPerEvent < page.events ? inherited.inVain + page.events : 0
-    if (inherited.inVain <= limits.scan) return
+    inherited.unread -= page.events
+    // A search needs some statements for each slot, so a small rest of the backlog is cheaper to read.
+    if (inherited.inVain <= limits.scan || inherited.unread <= limits.scan * scansOfASurvey) return
     this.#inherited = undefined
     const owned = new Map([...inherited.gained].filter(([slot, epoch]) => slots.epoch(slot) === epoch))
     if (owned.size === 0) return

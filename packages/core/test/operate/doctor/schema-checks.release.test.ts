@@ -261,6 +261,8 @@ it('the migrated schema matches the expected one on the oldest supported server 
 
 it('the doctor prints no repair for a schema that lacks a migration, because that repair relies on the migration', async () => {
   await using fixture = await doctorFixture(server)
-  await fixture.owner(`delete from outbox.migrations where name = '0010-transaction-order'; drop trigger order_by_commit on outbox.events`)
+  await fixture.owner(
+    `delete from outbox.migrations where name = '0010-transaction-order'; drop trigger order_by_commit on outbox.events`,
+  )
   expect(await fixture.look('schema-drift')).toMatchObject([{ severity: 'info' }])
 })

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { aroundStatements } from '../../support/around-statements.ts'
 import type { Publisher } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { outboxFixture } from '../../support/outbox-fixture.ts'
@@ -108,4 +109,22 @@ it.each([
   await fixture.enqueue(large, { payload: 'acme' })
   await fixture.relay({ maxPerSecond: 100 }).drain({ signal: AbortSignal.timeout(20_000) })
   expect(fixture.delivered).toEqual([large.payload, 'acme'])
+})
+
+it('a key whose destination depends on large payloads loads each payload only a few times under a rate limit', async () => {
+  let loaded = 0
+  const destination: Publisher['destination'] = ({ payload }) => Buffer.from(payload ?? []).toString('utf8', 0, 4)
+  await using fixture = await outboxFixture(undefined, {
+    publisher: { destination },
+    alter: (client) =>
+      aroundStatements(client, async (_, run) => {
+        const answer = await run()
+        loaded += answer.rows.flat().filter((value) => value instanceof Uint8Array).length
+        return answer
+      }),
+  })
+  await fixture.enqueue(...Array.from({ length: 200 }, () => ({ key: 'a', payload: 'acme'.repeat(2000) })))
+  await fixture.relay({ maxPerSecond: 1000 }).drain({ signal: AbortSignal.timeout(20_000) })
+  expect(fixture.delivered).toHaveLength(200)
+  expect(loaded).toBeLessThan(1000)
 })

@@ -36,6 +36,20 @@ describe('a relay that starts beside a pile of blocked events', () => {
     expect(payloads).toBeLessThan(3 * limits.scan)
   })
 
+  it('reads a small rest of the pile in pages, which needs fewer statements than a search of each slot', async () => {
+    let statements = 0
+    await using fixture = await fixtureWith((_, run) => {
+      statements += 1
+      return run()
+    })
+    await insertPile(fixture, 300)
+    await insertEvents(fixture.pool, 50, { key: `'healthy-' || n` })
+    await using relay = await fixture.limited({ scan: 100 }, { pollLimit: 50 })
+    await relay.drain()
+    expect(fixture.delivered).toHaveLength(50)
+    expect(statements).toBeLessThan(200)
+  })
+
   it('publishes the events from before and after its start long before the survey ends', async () => {
     let parts = 0
     const partsBefore: number[] = []
