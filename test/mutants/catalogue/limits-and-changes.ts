@@ -40,7 +40,7 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'erase-notifies-no-relay',
     promise: 'operator',
     breaks: 'A relay publishes the content of erased events from its memory.',
-    ...uncounted('auditSql(names, idsDetail)', '\n'),
+    ...uncounted('auditSql(names, eraseDetail)', '\n'),
     test,
   },
   {
