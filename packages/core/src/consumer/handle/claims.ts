@@ -1,7 +1,7 @@
 import type { Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { claimByFunctionStatement, type Claimed, claimStatement } from './claim-for-handler.sql.ts'
-import { hasNamedHandlerSql } from './unknown-types.sql.ts'
+import { hasBetterHandlerSql } from './unknown-types.sql.ts'
 
 /** The server's timeouts are meant for a frozen process. They come this much later, so that a running process acts first. */
 const serverTimeoutMarginMs = 1000
@@ -19,7 +19,7 @@ export function createClaims(names: Names, handlerTimeoutMs: number): Claims {
   const timeoutMs = handlerTimeoutMs + serverTimeoutMarginMs
   const plain = claimStatement(names, timeoutMs)
   const byFunction = claimByFunctionStatement(names, timeoutMs)
-  const forOtherwise = claimStatement(names, timeoutMs, ` and not ${hasNamedHandlerSql(names, 'e')}`)
+  const forOtherwise = claimStatement(names, timeoutMs, ` and not ${hasBetterHandlerSql(names, 'e', 'a function')}`)
   return (events, isForOtherwise) =>
     isForOtherwise ? forOtherwise(events) : events.length === 1 ? byFunction(events[0] as Claimed) : plain(events)
 }

@@ -270,20 +270,25 @@ describe('ignoring 3,000 events takes at most 200 transactions', () => {
   )
 })
 
-it.each<[string, Options]>([
-  ['null', { otherwise: null }],
-  ['a function', { otherwise: () => undefined }],
-])('otherwise as %s takes no event for which a new replica has a handler, so a rollout loses none', async (_, more) => {
-  await using fixture = await consumerFixture()
-  const old = await fixture.started({ ...waiting, ...more, leaseMs: 1500 })
-  await fixture.started({ ...handling, ...more, leaseMs: 1500 })
-  const labels = Array.from({ length: 26 }, (_, n) => `${String.fromCodePoint(97 + n)}1`)
-  await old.store([...labels.map(paid), ...labels.map((label) => placed(`0${label}`))])
-  await expect
-    .poll(async () => (await fixture.effects()).filter((label) => label.startsWith('0')), { timeout: 15_000 })
-    .toHaveLength(26)
-  await old.stop()
-  await expect
-    .poll(async () => (await fixture.effects()).filter((label) => labels.includes(label)), { timeout: 15_000 })
-    .toHaveLength(26)
-})
+it.each<[string, Options, Options]>([
+  ['null', { otherwise: null }, handling],
+  ['null beside a function', { otherwise: null }, { ...waiting, otherwise: effect }],
+  ['a function', { otherwise: () => undefined }, handling],
+])(
+  'otherwise as %s takes no event that a new replica would handle, even while that replica restarts',
+  async (_, more, next) => {
+    await using fixture = await consumerFixture()
+    const old = await fixture.started({ ...waiting, ...more })
+    await (await fixture.started({ ...more, ...next })).stop()
+    const labels = Array.from({ length: 26 }, (_, n) => `${String.fromCodePoint(97 + n)}1`)
+    await old.store([...labels.map(paid), ...labels.map((label) => placed(`0${label}`))])
+    await expect
+      .poll(async () => (await fixture.effects()).filter((label) => label.startsWith('0')), { timeout: 15_000 })
+      .toHaveLength(26)
+    await fixture.started({ ...more, ...next })
+    await old.stop()
+    await expect
+      .poll(async () => (await fixture.effects()).filter((label) => labels.includes(label)), { timeout: 15_000 })
+      .toHaveLength(26)
+  },
+)
