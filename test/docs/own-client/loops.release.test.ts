@@ -103,7 +103,7 @@ import { handle } from './billing.ts'
 
 const client = fromPg(new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 }))
 const handlers = { 'order.placed': (event, { tx }) => handle(event, tx) }
-const billing = createConsumer({ name: 'billing', client, receiver, handlers, otherwise: null })
+const billing = createConsumer({ name: 'billing', client, receiver, handlers, otherwise: null, startAt: 'oldest' })
 await billing.migrate()
 await billing.start()`
 
