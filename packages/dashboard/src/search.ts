@@ -1,5 +1,5 @@
 import type { BlockedKey, EventFacts, Why } from '@inorder/core'
-import { isUuid } from '@inorder/core/internal'
+import { isUuid } from '@inorder/core/internal/kit'
 import { findKey } from './find-key.ts'
 import { address } from './links.ts'
 import { isState } from './pages/events.ts'

@@ -1,4 +1,4 @@
-import { isFromQuery } from '../../postgres/schema/backfill-marks.sql.ts'
+import { isFromQuery } from '../../postgres/schema/rows.sql.ts'
 import { commandFor } from '../../kit/printed-command.ts'
 import { plural } from '../../kit/wording.ts'
 import type { PathStop } from './find-stop.ts'

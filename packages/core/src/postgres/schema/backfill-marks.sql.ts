@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import type { Statement } from '../../contract/sql-client.ts'
 import { onPrimarySql } from '../connection/session.sql.ts'
 import { type Names, quoteLiteral } from './names.ts'
+import { queryIdStart } from './rows.sql.ts'
 
 // A backfill and the wait for it leave these marks in an inbox. They are stored data, so they never change.
 //
@@ -34,15 +35,11 @@ export function runningBackfillStatement(names: Names): Statement {
   return { text, values: [] }
 }
 
-const queryIdStart = 'bacf1111-'
-
 /** Returns the first 28 characters of a UUID of version 8. The number of the row completes it, so the index gets the ids in order. */
 export function newQueryIdStart(): string {
   const random = randomUUID()
   return `${queryIdStart}${random.slice(9, 14)}8${random.slice(15, 28)}`
 }
-
-export const isFromQuery = ({ eventId }: { readonly eventId: string }): boolean => eventId.startsWith(queryIdStart)
 
 /** Whether an operator has copied an event from the producer. Such an event does not show what the broker delivers. */
 export const isCopySql = "(came_by in ('repair', 'backfill')) is true"
