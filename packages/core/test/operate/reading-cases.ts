@@ -14,6 +14,7 @@ import {
 import {
   failedPageStatement,
   failedRowsStatement,
+  groupDetailsStatement,
   progressStatement,
 } from '../../src/operate/inspect/failure-groups.sql.ts'
 import { listAuditStatement } from '../../src/operate/inspect/list-audit.sql.ts'
@@ -103,9 +104,13 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
     'failures by cause': {
       statement: () => failedRowsStatement(names)(null, looked),
       expected: {
-        indexes: { held: 'held', ended: 'failed', latest: 'events_pkey' },
+        indexes: { held: 'held', ended: 'failed' },
         buffers: pages({ scans: 100, rows: looked + 100 }),
       },
+    },
+    'the latest errors of the groups': {
+      statement: ({ failed }) => groupDetailsStatement(names, null, failed.slice(0, 100)),
+      expected: { indexes: { e: 'events_pkey' }, buffers: pages({ scans: 200, rows: 200 }) },
     },
     'members of a group': {
       statement: () => failedPageStatement(names)(null, 4_000_000_000_000, null),

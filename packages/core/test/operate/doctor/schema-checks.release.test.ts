@@ -264,5 +264,5 @@ it('the doctor prints no repair for a schema that lacks a migration, because tha
   await fixture.owner(
     `delete from outbox.migrations where name = '0010-transaction-order'; drop trigger order_by_commit on outbox.events`,
   )
-  expect(await fixture.look('schema-drift')).toMatchObject([{ severity: 'info' }])
+  expect(await fixture.look('schema-drift')).toEqual([])
 })
