@@ -4,7 +4,7 @@ import { catchUp } from './catch-up.ts'
 import type { Database } from './database.ts'
 import type { Model } from './model.ts'
 import { createNetwork } from './network.ts'
-import { act, operatorOf, pauseTarget } from './operator-actions.ts'
+import { act, discardErased, operatorOf, pauseTarget } from './operator-actions.ts'
 import { createRandom, type Random } from './random.ts'
 import { createRelayGroup, type RelayGroup } from './relay-group.ts'
 import { scriptOf } from './script.ts'
@@ -136,6 +136,7 @@ async function finish(playback: Playback): Promise<void> {
   for (let round = 0; round < 10; round++) {
     if ((await database.query(`select from outbox.events where status <> 'published'`)).length === 0) return
     await operator.reschedule({ status: ['pending', 'scheduled'] }, { at: 'now' })
+    await discardErased(playback)
     await operator.requeue({ status: ['failed', 'held'] }, { onlyInOrder: false })
     await relays.polls(2)
     await catchUp(playback, relays)
