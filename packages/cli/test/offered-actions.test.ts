@@ -17,7 +17,7 @@ const published = { status: `'published'`, published_at: 'now()' }
 const erased = { payload: 'null', last_error: `'The error text was erased with the content of the event'` }
 const later = `now() + interval '1 hour'`
 
-/** The first row is the event in question, and the others follow it in its key. `offers` are the verbs that must be among the offers. */
+/** The first row is the event in question, and the other rows come behind it. `offers` are the verbs that must be among the offers. */
 interface State {
   readonly rows: readonly Columns[]
   readonly offers: readonly string[]

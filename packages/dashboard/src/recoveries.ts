@@ -34,7 +34,7 @@ const shownMs = 3_600_000
 function endOf({ end, published }: RecoverReport, terms: Vocabulary): string {
   const why: Partial<Record<RecoverEnd, string>> = {
     'failed again':
-      ' It stopped, because an event failed again. To requeue the others anyway, filter the held or failed events by their error.',
+      ' It stopped, because an event failed again. To requeue the remaining events anyway, filter the held or failed events by their error.',
     'no answer': ` It stopped, because the ${terms.relay}s did not answer in time.`,
     aborted: ' It was stopped.',
   }

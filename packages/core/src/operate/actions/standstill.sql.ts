@@ -13,7 +13,7 @@ from ${names.table('events')} where id = any(array(select unnest($1::bigint[])))
   return { text, values: [ids] }
 }
 
-/** Pauses those of the topics $1 that have no pause, with the reason $2 and the actor $3. Locks: the new rows, and the row of the settings. */
+/** Pauses each topic in $1 that has no pause yet, with the reason $2 and the actor $3. Locks: the new rows, and the row of the settings. */
 export function pauseTopicsStatement(
   names: Names,
   topics: readonly string[],

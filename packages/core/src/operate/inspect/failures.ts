@@ -34,7 +34,7 @@ export interface FailureGroup {
   readonly example: string | null
   /** How many different innermost causes the group has. They differ only in what looks like values. */
   readonly texts: number
-  /** Up to three of those causes, other than that of `example`. */
+  /** Up to three innermost causes of the group that differ from the cause in `example`. */
   readonly otherTexts: readonly string[]
   readonly failed: number
   /** How many of them are held. */
