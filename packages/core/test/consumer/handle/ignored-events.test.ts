@@ -292,3 +292,15 @@ it.each<[string, Options, Options]>([
       .toHaveLength(26)
   },
 )
+
+it.each<[string, Options]>([
+  ['a named handler', waiting],
+  ['otherwise', { handlers: { other: effect }, otherwise: effect }],
+])('a replica whose db is a copy of the database leaves the events of %s to a healthy replica', async (_, more) => {
+  await using copy = await consumerFixture()
+  await using fixture = await consumerFixture()
+  const misled = await fixture.started({ ...more, leaseMs: 1500, db: copy.pool })
+  await fixture.started({ ...more, leaseMs: 1500 })
+  await misled.store(Array.from({ length: 26 }, (_, n) => placed(`${String.fromCodePoint(97 + n)}1`)))
+  await expect.poll(() => fixture.effects(), { timeout: 15_000 }).toHaveLength(26)
+})
