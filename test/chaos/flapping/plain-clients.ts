@@ -65,11 +65,16 @@ function redis(url: string): PlainClient {
 }
 
 function kafka(port: number): PlainClient {
-  const client = new kafkajs.Kafka({ ...kafkaAt(port), logLevel: kafkajs.logLevel.NOTHING })
-  const producer = client.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner })
+  const config = { ...kafkaAt(port), logLevel: kafkajs.logLevel.NOTHING }
+  const producer = new kafkajs.Kafka(config).producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner })
   // With its default pauses, which double up to 30 s, kafkajs sleeps through the good times, and would be no measure.
+  // A consumer's own `retry` does not cover its reconnecting, so its client needs the same pauses.
   const retry = { initialRetryTime: 200, maxRetryTime: 500, retries: 1000 }
-  const consumer = client.consumer({ groupId: plainDestination, retry, maxWaitTimeInMs: 500 })
+  const consumer = new kafkajs.Kafka({ ...config, retry }).consumer({
+    groupId: plainDestination,
+    retry,
+    maxWaitTimeInMs: 500,
+  })
   const closed = new AbortController()
   return {
     async send(ids) {
