@@ -18,11 +18,11 @@ const columns = [
   ['p99', 'p99', 'ms'],
 ] as const
 
-/** By the name of the figure. Counts depend less on the machine than times do. */
+/** By the name of the figure. Counts depend less on the machine than times do. The statements include the one of the trigger for the order of commits. */
 const targets: Readonly<Record<string, Target>> = {
-  '10/s inorder, statements': { atMost: 7.5, tolerance: 0.05 },
-  '100/s inorder, statements': { atMost: 6.2, tolerance: 0.05 },
-  '100/s inorder with 6 relays, statements': { atMost: 6.2, tolerance: 0.05 },
+  '10/s inorder, statements': { atMost: 8.5, tolerance: 0.05 },
+  '100/s inorder, statements': { atMost: 7.2, tolerance: 0.05 },
+  '100/s inorder with 6 relays, statements': { atMost: 7.2, tolerance: 0.05 },
   '10/s inorder, server CPU compared with graphile-worker': { atMost: 0.75, tolerance: 0.2 },
   '100/s inorder, server CPU compared with graphile-worker': { atMost: 0.45, tolerance: 0.2 },
   '10/s inorder, p50 compared with graphile-worker': { atMost: 1.2, tolerance: 0.2 },
