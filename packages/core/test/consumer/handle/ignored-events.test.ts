@@ -304,3 +304,20 @@ it.each<[string, Options]>([
   await misled.store(Array.from({ length: 26 }, (_, n) => placed(`${String.fromCodePoint(97 + n)}1`)))
   await expect.poll(() => fixture.effects(), { timeout: 15_000 }).toHaveLength(26)
 })
+
+it('a replica whose db is a copy of the database also gives up its slots while it keeps skipping ignored events', async () => {
+  await using copy = await consumerFixture()
+  await using fixture = await consumerFixture()
+  await fixture.started({ ...ignoring, leaseMs: 1500, db: copy.pool })
+  const healthy = await fixture.started({ handlers: { placed: effect, paid: () => undefined }, leaseMs: 1500 })
+  const owners = 'select count(distinct owner)::int n from inbox_billing.slots'
+  await expect
+    .poll(async () => (await fixture.pool.query<object>(owners)).rows, { timeout: 15_000 })
+    .toEqual([{ n: 2 }])
+  await healthy.store(Array.from({ length: 26 }, (_, n) => placed(`${String.fromCodePoint(97 + n)}1`)))
+  async function effectsUnderTraffic(): Promise<string[]> {
+    await healthy.store(Array.from({ length: 4 }, () => message('-', { type: 'paid', key: crypto.randomUUID() })))
+    return fixture.effects()
+  }
+  await expect.poll(effectsUnderTraffic, { timeout: 15_000 }).toHaveLength(26)
+})
