@@ -8,8 +8,8 @@ export interface Verdict {
   readonly by: string
 }
 
-// These are stacks: that of a timeout is this, and those of a poll and of a promise have no class.
-const timedOut = /^Error: STACK_TRACE_ERROR/
+// These are stacks, and those of a poll and of a promise have no class.
+const timedOut = /^TestTimeoutError\b/
 const expectation = /^(AssertionError\b|Error: expected |Error: promise resolved )/
 
 /**

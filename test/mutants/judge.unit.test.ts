@@ -39,7 +39,7 @@ describe('a mutant is killed', () => {
     ['an expectation', assertion, 'a lane keeps order'],
     ['a promise that resolves', 'Error: promise resolved "[ 1 ]" instead of rejecting', 'a lane keeps order'],
     ['a poll', 'Error: expected +0 to be 1 // Object.is equality', 'a lane keeps order'],
-    ['its timeout', 'Error: STACK_TRACE_ERROR\n    at task', 'a lane keeps order (timed out)'],
+    ['its timeout', 'TestTimeoutError: Test timed out in 30000ms.\n    at task', 'a lane keeps order (timed out)'],
   ])('when its test fails by %s and the control passes', (_, error, by) => {
     expect(judge(mutant, run(own(error), control))).toEqual({ fate: 'killed', by })
   })
