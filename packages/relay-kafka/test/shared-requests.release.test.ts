@@ -82,6 +82,14 @@ describe('on one node', { timeout: 90_000 }, () => {
     await server.stop()
   })
 
+  test.each([true, false])('a request waits for all in-sync replicas: idempotent %s', async (idempotent) => {
+    const topic = `replicated-${idempotent}`
+    await direct.createTopic(topic, 1)
+    using tap = tapWire(proxy.port)
+    await published(await open(proxy.port, { idempotent }), spread(topic, 1))
+    expect(new Set(tap.acks())).toEqual(new Set([-1]))
+  })
+
   test.each([true, false])(
     'a refused batch neither fails, doubles nor loses the batches beside it: idempotent %s',
     async (idempotent) => {
