@@ -62,13 +62,16 @@ export function guardConnections(
     const send = connection.send.bind(connection)
     connection.send = (key, version, create, parse, requestTags, responseTags, callback) =>
       send(key, version, create, parse, requestTags, responseTags, (error, answer) => {
-        if (error instanceof TimeoutError) {
-          if ([...sockets.values(), ...listed].some((other) => other !== peer))
-            avoided.set(peer, performance.now() + avoidMs)
-          // Its late answer would be taken for that of another request.
-          connection.socket.destroy()
+        if (!(error instanceof TimeoutError)) {
+          callback(error, answer)
+          return
         }
-        callback(error, answer)
+        if ([...sockets.values(), ...listed].some((other) => other !== peer))
+          avoided.set(peer, performance.now() + avoidMs)
+        // Its late answer would be taken for that of another request.
+        connection.socket.destroy()
+        // The retries of the client are nested, so it would wait for this broker nine times.
+        callback(new TimeoutError(error.message, { canRetry: false }))
       })
   }
 
