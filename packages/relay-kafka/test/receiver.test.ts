@@ -338,12 +338,12 @@ describe('kafkaReceiver', { timeout: 90_000 }, async () => {
       expect(await direct.admin.listTopics()).not.toContain(topic)
     })
 
-    test('it names a missing codec, and commits nothing behind its records', async (context) => {
+    test('it reads snappy, or names the missing codec and commits nothing behind it', async (context) => {
       const topic = await newTopic(1, { 'compression.type': 'snappy' })
-      await publish(topic)
-      const { ended } = connect(context, receiverOf(client, topic), topic)
-      const fixes = { kafkajs: 'Register one in its CompressionCodecs', platformatic: 'cannot decompress its records' }
-      expect(String(await ended)).toContain(fixes[client])
+      const sent = await publish(topic)
+      const { ended, ids } = connect(context, receiverOf(client, topic), topic)
+      if (client === 'platformatic') return context.expect.poll(ids).toEqual(sent)
+      expect(String(await ended)).toContain('Register one in its CompressionCodecs')
       expect(await offsetsOf(topic)).toEqual(['0'])
     })
 

@@ -21,7 +21,6 @@ export function inKafkaTerms(error: unknown): unknown {
   // First, because the error of the user's function may have the code of a broken connection.
   const named = parts.find(({ name }) => name === 'CredentialsError')
   if (named !== undefined) return named
-  // From version 2 on. Version 1 reports a closed connection.
   if (parts.some(({ message }) => message === 'Broker requires TLS.'))
     return new KafkaError('Broker requires TLS', { code: 'EPROTO', retriable: true, cause: error })
   const broken = parts.findLast(({ code }) => typeof code === 'string' && !code.startsWith('PLT_KFK_'))
@@ -30,7 +29,9 @@ export function inKafkaTerms(error: unknown): unknown {
   const answer = parts.findLast(({ apiId }) => apiId !== undefined)
   if (answer !== undefined) {
     const { apiId: type, apiCode: code, serverErrorMessage, message, canRetry: retriable = false } = answer
-    return new KafkaError((serverErrorMessage ?? String(message)).replace(/\.$/, ''), {
+    // If a connection closes during the login, only the innermost part says so.
+    const closed = parts.findLast((part) => part.message?.startsWith('Connection closed'))
+    return new KafkaError((closed?.message ?? serverErrorMessage ?? String(message)).replace(/\.$/, ''), {
       type,
       code,
       retriable,
