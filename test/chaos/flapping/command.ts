@@ -47,7 +47,14 @@ export function runFlappingCommand(args: readonly string[]): Promise<never> {
     .filter(({ name }) => command.args.length === 0 || command.args.includes(name))
     .map((each) => ({ ...each, ms: seconds * 1000, seed }))
   if (!plans.flatMap(neededServers).every((server) => available(server, { own: true }))) process.exit(2)
-  return playCases({ campaign: 'flapping', seed, json }, plans, play, printRecoveries)
+  // A case with a consumer needs a whole core. Side by side they would compare CPU time, and not the recovery from an outage.
+  return playCases(
+    { campaign: 'flapping', seed, json },
+    plans,
+    play,
+    printRecoveries,
+    ({ side }) => side === 'consumer',
+  )
 }
 
 async function play(plan: FlappingCase, program: Program): Promise<CaseVerdict> {

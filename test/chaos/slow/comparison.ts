@@ -16,7 +16,7 @@ const load = { writers: 1, hands: 2, pauseMs: 700, bulkPauseMs: 0, steadyWriters
 const likePlainLoop = { delayed: 0, rejected: 0, unavailable: 0 } as const
 const defaultRelays = { defaultRelays: true, leaseMs: 10_000, publishTimeoutMs: 5000 } as const
 export const standstillMs = 60_000
-/** A case mostly waits, so this many cases can share two cores. */
+/** A case with a relay mostly waits, so this many of them can share two cores. */
 const sideBySide = 4
 
 export interface Comparison {
@@ -64,10 +64,13 @@ export function playCases<Plan, Case extends Verdict>(
   plans: readonly Plan[],
   play: (plan: Plan, program: Program) => Promise<Case>,
   print: (cases: readonly Case[]) => void,
+  playsAlone: (plan: Plan) => boolean = () => false,
 ): Promise<never> {
   return runProgram(async (program) => {
     const began = performance.now()
-    const cases = await playAll(plans, (plan) => play(plan, program))
+    const { alone = [], together = [] } = Object.groupBy(plans, (plan) => (playsAlone(plan) ? 'alone' : 'together'))
+    const playOne = (plan: Plan): Promise<Case> => play(plan, program)
+    const cases = [...(await playAll(together, sideBySide, playOne)), ...(await playAll(alone, 1, playOne))]
     const total = (name: 'events' | 'lost' | 'outOfOrder'): number => cases.reduce((sum, each) => sum + each[name], 0)
     const broken = cases.flatMap((each) => each.broken.map((text) => `${each.campaign}: ${text}`))
     const verdict = {
@@ -97,10 +100,14 @@ export function playCases<Plan, Case extends Verdict>(
   })
 }
 
-async function playAll<Plan, Case>(plans: readonly Plan[], play: (plan: Plan) => Promise<Case>): Promise<Case[]> {
+async function playAll<Plan, Case>(
+  plans: readonly Plan[],
+  atOnce: number,
+  play: (plan: Plan) => Promise<Case>,
+): Promise<Case[]> {
   const cases: Case[] = []
-  for (let first = 0; first < plans.length; first += sideBySide) {
-    const playing = plans.slice(first, first + sideBySide).map(play)
+  for (let first = 0; first < plans.length; first += atOnce) {
+    const playing = plans.slice(first, first + atOnce).map(play)
     // If one case throws, the other cases must still remove their servers before the process ends.
     await Promise.allSettled(playing)
     cases.push(...(await Promise.all(playing)))
