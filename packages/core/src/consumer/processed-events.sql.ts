@@ -1,6 +1,7 @@
 import type { Row, Statement } from '../contract/sql-client.ts'
 import type { Names } from '../postgres/schema/names.ts'
 import { maxPurge } from '../postgres/retention/purge.sql.ts'
+import { lockKeySql, lockNameOf } from '../postgres/schema/advisory-locks.sql.ts'
 
 /** One event for one consumer. */
 export interface Claim {
@@ -52,7 +53,7 @@ export interface PurgeInboxParameters {
  */
 export function purgeInboxStatement(names: Names): (parameters: PurgeInboxParameters) => Statement {
   const processed = names.table('processed_events')
-  const text = `with turn as materialized (select pg_try_advisory_xact_lock(hashtextextended($4::text, 11)) mine),
+  const text = `with turn as materialized (select pg_try_advisory_xact_lock(${lockKeySql('purgeProcessed', '$4::text')}) mine),
 expired as materialized (
   select row_id from (
     select ctid row_id from ${processed}
@@ -63,7 +64,7 @@ deleted as (delete from ${processed} p where p.ctid = any(array(select row_id fr
 select (select mine from turn), (select count(*) from deleted)`
   return ({ consumer, retentionMs, limit }) => ({
     text,
-    values: [consumer, retentionMs, limit, `inorder:${names.schema}:${consumer}`],
+    values: [consumer, retentionMs, limit, `${lockNameOf(names)}:${consumer}`],
   })
 }
 

@@ -1,6 +1,7 @@
 import type pg from 'pg'
 import { inboxSkips } from '../../src/postgres/migrations/inbox-0002-skips.ts'
 import { inboxBackfill } from '../../src/postgres/migrations/inbox-0006-backfill.ts'
+import { inboxOrigin } from '../../src/postgres/migrations/inbox-0007-origin.ts'
 import { inboxRecord } from '../../src/postgres/migrations/inbox-0004-record.ts'
 import { type OutboxDatabase, outboxDatabase } from '../support/outbox-database.ts'
 import { type PlanSession, planSession } from './explain.ts'
@@ -21,7 +22,9 @@ export async function planDatabase(url?: string): Promise<PlanDatabase> {
   const clients: pg.PoolClient[] = []
   await outbox.pool.query('alter table outbox.events set (autovacuum_enabled = off)')
   // What only `store` reads. The triggers and indexes of an inbox would change the figures of the other statements.
-  for (const text of [inboxSkips, inboxRecord, inboxBackfill].flatMap((step) => step.statements(outbox.names)))
+  for (const text of [inboxSkips, inboxRecord, inboxBackfill, inboxOrigin].flatMap((step) =>
+    step.statements(outbox.names),
+  ))
     if (/^\w+ table /.test(text)) await outbox.pool.query(text)
   const other = async (): Promise<pg.PoolClient> => {
     const client = await outbox.connect()

@@ -1,5 +1,6 @@
 import type { PurgeScope } from './retention.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { lockKeySql, lockNameOf } from '../schema/advisory-locks.sql.ts'
 import type { Names } from '../schema/names.ts'
 
 /** Most rows that one call reads, and so deletes. A literal in the text, so that it caps the planner's estimate. */
@@ -43,14 +44,14 @@ const isExpired = `status = 'published' and published_at < now() - $1::float8 * 
  */
 export function purgeStatement(names: Names): PurgeStep {
   const events = names.table('events')
-  const text = `with turn as materialized (select pg_try_advisory_xact_lock(hashtextextended($6::text, 10)) mine),
+  const text = `with turn as materialized (select pg_try_advisory_xact_lock(${lockKeySql('purge', '$6::text')}) mine),
 ${scanSql(names)},
 locked as materialized (
   select id from ${events} taken where id = any(array(select id from expired)) and (${isExpired}) is true for update skip locked),
 deleted as (delete from ${events} e where e.id = any(array(select id from locked)) returning e.id),
 deleted_failures as (delete from ${names.table('failures')} f where f.event = any(array(select id from locked)))
 ${answerSql('deleted')}`
-  return (scope, limit, after) => ({ text, values: [...scanValues(scope, limit, after), `inorder:${names.schema}`] })
+  return (scope, limit, after) => ({ text, values: [...scanValues(scope, limit, after), lockNameOf(names)] })
 }
 
 /**
