@@ -299,22 +299,31 @@ it('an interrupted repair keeps the key held, and the next repair finishes it in
   ])
 })
 
-it('a repair with onlyInOrder leaves out an event if a handler that is running overtakes it', async () => {
+it.each([
+  ['while the copy waits for it', 'transactionid'],
+  ['between the comparison and the copy', 'advisory'],
+])('a repair with onlyInOrder leaves out an event if a slow handler overtakes it %s', async (_, lock) => {
   const ends = await bothEnds()
   const { shop, billing } = ends
   await ends.send('b1 a1 a2 b2')
   await ends.deliver('b1')
   await ends.replica.stop()
-  const isBlocked = "select from pg_stat_activity where wait_event_type = 'Lock' and datname = current_database()"
-  let hasBegun = false
+  // The handler seems to have begun an hour ago.
+  await billing.pool.query(`create function slow() returns trigger language plpgsql as
+      $$begin new.published_at = new.published_at - interval '1 hour'; return new; end$$;
+    create trigger slow before update on inbox_billing.events for each row when (new.payload = 'a2') execute function slow()`)
+  const [begun, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
   const replica = await billing.started({
     handlerTimeoutMs: 30_000,
     handlers: {
       async placed(event, context) {
         await effect(event, context)
         if (labelOf(event) !== 'a2') return
-        hasBegun = true
-        await vi.waitUntil(async () => (await billing.pool.query(isBlocked)).rowCount === 1, 20_000)
+        // This is the lock that every store shares, so the copy cannot begin before this handler has committed.
+        if (lock === 'advisory')
+          await context.tx.query("select pg_advisory_xact_lock_shared(hashtextextended('inorder:inbox_billing', 21))")
+        begun.resolve()
+        await mayEnd.promise
       },
     },
   })
@@ -322,9 +331,12 @@ it('a repair with onlyInOrder leaves out an event if a handler that is running o
     `select event_id "eventId", type from outbox.events where payload = 'a2'`,
   )
   await replica.store([message('a2', rows[0])])
-  await vi.waitUntil(() => hasBegun, 20_000)
+  await begun.promise
   const [outbox, inbox] = [{ client: fromPg(shop.pool) }, { client: fromPg(billing.pool), schema: replica.schema }]
-  const report = await repairConsumer(outbox, inbox, { actor: 'test', onlyInOrder: true })
+  const repaired = repairConsumer(outbox, inbox, { actor: 'test', onlyInOrder: true })
+  const isBlocked = `select from pg_stat_activity where wait_event = '${lock}' and datname = current_database()`
+  await vi.waitUntil(async () => (await billing.pool.query(isBlocked)).rowCount === 1, 20_000).finally(mayEnd.resolve)
+  const report = await repaired
   await replica.drain()
   expect([report.copied, report.leftOut, await billing.effects()]).toEqual([1, 1, ['b1', 'a2', 'b2']])
 })

@@ -3,7 +3,7 @@ import type { Names } from '../../postgres/schema/names.ts'
 import type { WaitingRow } from '../../consumer/receive/late/late-order.ts'
 import { readWaitingRows } from '../../consumer/receive/late/place-late-events.sql.ts'
 import type { LateEvidence } from '../../consumer/receive/late/place-late-events.ts'
-import { lastHandledStatement } from './last-handled.sql.ts'
+import { type HandledSince, lastHandledStatement } from './last-handled.sql.ts'
 
 /** Rolls back a batch of copies, of which those with these row ids of the outbox would take effect late. */
 export class OvertakenError extends Error {
@@ -16,7 +16,7 @@ export class OvertakenError extends Error {
 }
 
 /**
- * Checks copies against the events that were handled since a time. Call it in their transaction, after they have got their
+ * Checks copies against the events that were handled since the comparison began. Call it in their transaction, after they have got their
  * places. By then every running handler of a later event has ended, and no other can begin, so the answer holds until the commit.
  *
  * @throws OvertakenError
@@ -25,7 +25,7 @@ export async function refuseOvertaken(
   tx: SqlSession,
   names: Names,
   copies: readonly WaitingRow[],
-  since: Date,
+  since: HandledSince,
   evidence: LateEvidence,
 ): Promise<void> {
   const lanes = copies.map(({ lane }) => lane)
