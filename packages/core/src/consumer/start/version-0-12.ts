@@ -1,0 +1,54 @@
+import { hasUnknownPast, unnamedOrigin } from '../../postgres/schema/origin.sql.ts'
+import {
+  deploymentsWithHandler,
+  firstSince,
+  graceMs,
+  type StartFacts,
+  type StartQuestion,
+  type TopicDeployment,
+} from './start-facts.ts'
+
+// This file serves the consumers that began with version 0.12 or earlier, and the messages of those versions, which have no origin.
+// Brokers and inboxes keep such messages long after an upgrade.
+
+/** The further facts about a topic that only this file needs. */
+export interface Version012Facts {
+  /** Whether version 0.12 has found that the consumer is not late, or has given it `startAt`. */
+  readonly wasNeverLate: boolean
+  /** Whether replicas ran before the inbox began to record its deployments. */
+  readonly hasEarlierPast: boolean
+  /** When the oldest event of the topic's first batch was created. */
+  readonly firstCreatedAt: number | null
+  readonly waitsForSome: boolean
+  /** Whether the consumer handles some origin of the topic. This fact and the next leave out what it handles because of `startAt`. */
+  readonly handlesSome: boolean
+  /** Whether it handles the messages of the topic that have no origin. */
+  readonly handlesUnnamed: boolean
+}
+
+type AllFacts = StartFacts & Version012Facts
+
+/** Whether a consumer may begin with an undecided origin because of version 0.12. */
+export function continuesVersion012(question: StartQuestion, facts: AllFacts): boolean {
+  const handling = deploymentsWithHandler(question.topic, facts)
+  if (!facts.waitsForSome && handling.some((each) => hasLetBegin(each, facts))) return true
+  if (question.origin === unnamedOrigin) return seemsInTime(question, facts, firstSince(handling, facts))
+  // The migration of an outbox gives the topics that it has already sent such an origin.
+  return hasUnknownPast(question.origin) && facts.handlesUnnamed
+}
+
+/** Whether this is a deployment of an earlier version, which has handled the topic or would have handled it. */
+function hasLetBegin({ handlers, since, until }: TopicDeployment, facts: AllFacts): boolean {
+  const { hasEarlierPast, deployments, wasNeverLate, firstArrivedAt, now } = facts
+  // The first recorded deployment stands for the unrecorded deployments before it.
+  if (hasEarlierPast && since === firstSince(deployments, facts)) return true
+  return handlers.decidesStart !== true && (wasNeverLate || (firstArrivedAt ?? now) <= (until ?? now))
+}
+
+/** A message without an origin gets the guess of version 0.12. For such a message, `hasFirst` means any of an outbox's first 1,000 events. */
+function seemsInTime({ createdAt }: StartQuestion, facts: AllFacts, joinedAt: number): boolean {
+  // A relay of version 0.12 runs beside newer relays.
+  if (facts.handlesSome && createdAt >= joinedAt - graceMs) return true
+  const isFurtherTopic = joinedAt > firstSince(facts.deployments, facts)
+  return (facts.firstCreatedAt ?? createdAt) >= joinedAt - graceMs && (facts.hasFirst || isFurtherTopic)
+}

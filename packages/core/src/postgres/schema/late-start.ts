@@ -1,0 +1,51 @@
+import { inlineCommand } from '../../kit/printed-command.ts'
+import { beganAtMs } from './origin.sql.ts'
+
+// The events of a topic and origin that a consumer has joined late wait for a destination of their own. A replica reports that
+// destination as unavailable, and its log, `status` and the dashboard explain it with the words of this file.
+
+export const lateStartPrefix = 'the past of '
+
+export interface LateStart {
+  readonly topic: string
+  readonly origin: string
+}
+
+export const destinationOfLateStart = ({ topic, origin }: LateStart): string =>
+  `${lateStartPrefix}${topic} from the origin ${origin}`
+
+/** Returns undefined for any other destination. */
+export function lateStartOf(destination: string): LateStart | undefined {
+  const [, topic, origin = ''] =
+    new RegExp(`^${lateStartPrefix}(.*) from the origin (\\S+)$`, 's').exec(destination) ?? []
+  return topic === undefined ? undefined : { topic, origin }
+}
+
+/** For this long, the first event may still be on its way from another partition, in ms. With 12 partitions of Kafka it took 500 ms. */
+const firstEventMs = 5000
+
+/** Whether a wait has lasted so long that a person should end it. Earlier advice could make someone skip the events of a healthy start. */
+export const needsAdvice = ({ origin }: LateStart, waitedMs: number): boolean =>
+  waitedMs >= firstEventMs || beganAtMs(origin) === undefined
+
+interface WaitWords {
+  readonly sentence: string
+  readonly action: string
+}
+
+/** Explains a wait that needs no advice yet. */
+export const awaitsFirstEvent = (topic: string): WaitWords => ({
+  sentence: `The topic ${topic} waits for its first event, which may still be on its way.`,
+  action: 'Ask again in a few seconds.',
+})
+
+/** The backfill comes first, because it is right whatever the consumer has missed. */
+export const joinedLate = (topic: string, consumer: string | undefined): WaitWords => ({
+  sentence: `The topic ${topic} waits for a backfill or for the option startAt, because the consumer has joined late, and would begin in the middle of its keys.`,
+  action: [
+    `Run ${inlineCommand(undefined, 'backfill', { topic, consumer })}, and add --query unless the outbox has an event for every change since the first row.`,
+    "Only if you know that the consumer has missed nothing, deploy it with startAt: 'oldest' instead, and remove that option afterwards.",
+    "That is the case if it lacks the topic's first event only because that event's type is not routed to it, or because an earlier test has published that event.",
+    "If it needs no past, as a mailer does not, deploy it with startAt: 'now', which skips the events from before its first deployment.",
+  ].join(' '),
+})
