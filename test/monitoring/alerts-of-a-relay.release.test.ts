@@ -1,22 +1,30 @@
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
 import { createOutbox, fromPg } from '@inorder/core'
 import { type ManyRelays, relayMany } from '@inorder/core/many'
-import { available } from '@inorder/harness'
-import { describe, expect, test } from 'vitest'
+import { available, extractCommit } from '@inorder/harness'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { alerts } from '../../monitoring/alerts.ts'
 import { telemetryFixture } from '../../packages/telemetry/test/telemetry-fixture.ts'
 import { valueOf } from '../../packages/telemetry/test/value-of.ts'
+import { hasReleasedCores, latestRelease } from '../chaos/released-core.ts'
 import { type FiringAlert, tryRules } from './promtool.ts'
 import { inputSeries } from './promtool-series.ts'
-import { relayFaults, type Seen, withoutFault } from './relay-faults.ts'
+import { lateConsumer, relayFaults, type Seen, withoutFault } from './relay-faults.ts'
 
 /** Number of one-minute intervals that the slowest alert needs. */
 const intervals = 20
 
 /** Evaluates the rules on the scrapes and on how they continue. */
-async function tryOn(name: string, { scrapes, options }: Seen, firing: readonly FiringAlert[]): Promise<string> {
+async function tryOn(
+  name: string,
+  { scrapes, options }: Seen,
+  firing: readonly FiringAlert[],
+  rules?: string,
+): Promise<string> {
   const target = { instance: 'relay-1:9464', job: 'inorder' }
   const series = inputSeries(scrapes, { afterwards: 'continues', intervals, target, ...options })
-  return tryRules({ name, interval: '1m', series, at: `${intervals}m`, firing })
+  return tryRules({ name, interval: '1m', series, at: `${intervals}m`, firing }, rules)
 }
 
 const asFiring = (alertname: string): FiringAlert[] =>
@@ -66,6 +74,19 @@ describe.skipIf(!available('promtool'))('from the metrics of a real relay', () =
     expect(await tryOn('many outboxes', { scrapes: [text, text] }, firing)).toBe('')
     expect(fixture.spans.getFinishedSpans().map(({ attributes }) => attributes['outbox'])).toContain('bad tenant')
   })
+
+  test.skipIf(!hasReleasedCores())(
+    'a consumer that waits for a backfill fires two alerts, also with the released rules',
+    async () => {
+      await using fixture = await telemetryFixture({ outbox: 'shop', schema: 'inbox_billing', sampleMs: 300 })
+      const released = await extractCommit(latestRelease, 'monitoring/alert-rules.yaml')
+      onTestFinished(() => rm(released, { recursive: true }))
+      const seen = await lateConsumer(fixture)
+      const firing = ['OutboxPendingTooOld', 'OutboxBreakerOpen'].flatMap(asFiring)
+      expect(await tryOn('a late consumer', seen, firing)).toBe('')
+      expect(await tryOn('a late consumer', seen, firing, join(released, 'monitoring/alert-rules.yaml'))).toBe('')
+    },
+  )
 
   test.each(relayFaults)('only $alertname fires when $when', async ({ alertname, bringAbout, schema = 'outbox' }) => {
     await using fixture = await telemetryFixture({ outbox: 'shop', schema, sampleMs: 300 })
