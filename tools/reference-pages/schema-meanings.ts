@@ -48,6 +48,15 @@ export const tableMeanings: TableMeanings = {
     text: 'Which topics a relay group publishes.',
     columns: { relay_group: 'The relay group.', topic: 'One of its topics. Null means all topics.' },
   },
+  beginnings: {
+    text: 'Where and when each topic began in this outbox. Every message carries that as its [origin](../topics/backfill.md#several-outboxes). An inbox does not have this table.',
+    columns: {
+      topic: 'The topic.',
+      first_id:
+        'The `id` of the first event that a relay has sent. It is 0 if the topic had events before the migration `0011-beginnings`.',
+      began_at: 'When a relay was about to send that event, or when that migration ran.',
+    },
+  },
   retentions: {
     text: 'How long each relay group keeps its published events. The rows stay when the group stops.',
     columns: {
