@@ -6,7 +6,6 @@ import { redisStreamsPublisher, redisStreamsReceiver } from '@inorder/relay-redi
 import pg from 'pg'
 import { expect, it } from 'vitest'
 import { z } from 'zod'
-import { consumerFixture, effect, handReceiver, message } from '../../packages/core/test/support/consumer-fixture.ts'
 import { hasReleasedCores, latestRelease } from '../chaos/released-core.ts'
 
 const { createOutbox, defineEvents, fromPg } = current
@@ -154,16 +153,3 @@ it.skipIf(!hasReleasedCores())(
     await pool.end()
   },
 )
-
-it.skipIf(!hasReleasedCores())('a late consumer of the latest release does not wait in a new inbox', async () => {
-  await using core = await extractReleasedCore(latestRelease)
-  const released = (await import(core.entryOf('./consumer'))) as { createConsumer: typeof createConsumer }
-  await using fixture = await consumerFixture()
-  const receiver = handReceiver()
-  const options = { name: 'billing', client: fromPg(fixture.pool), logger: quiet }
-  await using replica = released.createConsumer({ ...options, receiver, handlers: { orders: effect } })
-  await replica.start()
-  await receiver.store([message('a1', { id: '5000' })])
-  await replica.drain()
-  expect(await fixture.effects()).toEqual(['a1'])
-})

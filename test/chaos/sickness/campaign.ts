@@ -95,10 +95,7 @@ export async function runSickness(plan: SicknessPlan, { say, signal }: Program):
     for (const cure of cures) cure()
     await recovery(`after "${name}"`)
     const hasMoved = (await ask(epochsSql)) !== epochs
-    // A released replica does not report that its handlers throw, so today's replica takes it for well.
-    const mayMove = strikes === 'one' || (plan.released && name === 'handlers throw in all')
-    if (hasMoved ? !mayMove : strikes === 'one')
-      unexpected.push(`${hasMoved ? 'slots' : 'no slot'} moved during "${name}"`)
+    if (hasMoved !== (strikes === 'one')) unexpected.push(`${hasMoved ? 'slots' : 'no slot'} moved during "${name}"`)
     if (strikes === 'all') continue
     longestWaitSeconds[name] = await ask(longestWaitSql, firstId)
     say(`the longest wait was ${longestWaitSeconds[name]} s`)

@@ -1,0 +1,199 @@
+import type { Consumer } from '@inorder/core/consumer'
+import { available } from '@inorder/harness'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { hasReleasedCores, latestRelease } from '../chaos/released-core.ts'
+import { loadRelease, type Version } from './load-release.ts'
+import { eventually, shareSlots, upgraded, type UpgradeFixture, upgradeFixture } from './upgrade-fixture.ts'
+
+// The latest release sends no origins, and stores the wait of a late consumer as a pause. These tests run its real code beside today's.
+
+const canRun = hasReleasedCores() && available('redis', { own: true })
+const slow = { timeout: 240_000 }
+const asksForUpgrade = /upgrade @inorder\/core/
+
+const loaded = new AsyncDisposableStack()
+let old: Version
+beforeAll(async () => {
+  if (canRun) old = await loadRelease(latestRelease, loaded)
+}, slow.timeout)
+afterAll(() => loaded.disposeAsync())
+
+describe.skipIf(!canRun)('a running consumer of the latest release', slow, () => {
+  it('handles every event once and in order while old and new relays and replicas share the work, also in a rollback', async () => {
+    // A relay hands over its idle slots first, so the keys must keep more than half of the 256 slots busy.
+    const { startRelay, startReplica, migrate, write, written, effects, count } = await upgradeFixture(old, 250)
+    const topics = ['orders']
+    const options = { topics: ['orders', 'refunds'] }
+    const deploy = (version: Version) => Promise.all([startRelay(version), startReplica(version, options)])
+    const traffic = { isOn: true, rounds: 0 }
+    const caughtUp = () => eventually(async () => expect(await effects()).toEqual(written(topics)))
+    /** The next round waits for the effects of the last but one, so that a slow machine builds no backlog. */
+    async function writeOn(): Promise<void> {
+      for (; traffic.isOn; traffic.rounds++) {
+        for (const topic of topics) await write(topic)
+        const enough = Object.values(written(topics, 1)).flat().length
+        await eventually(async () => expect(await count('effects')).toBeGreaterThanOrEqual(enough))
+      }
+    }
+    let running = await deploy(old)
+    const writing = writeOn()
+    async function moreTraffic(): Promise<void> {
+      const enough = traffic.rounds + 2
+      await Promise.race([writing, eventually(() => expect(traffic.rounds).toBeGreaterThan(enough))])
+    }
+    async function rollOut(version: Version, whileBothRun?: () => unknown): Promise<void> {
+      const [before, next] = [running, await deploy(version)]
+      await Promise.all([shareSlots(before[0], next[0]), shareSlots(before[1], next[1])])
+      whileBothRun?.()
+      const work = (): number[] =>
+        [before, next].flatMap(([relay, replica]) => [relay.counts().published, replica.counts().handled])
+      const earlier = work()
+      await moreTraffic()
+      await eventually(() => expect(work().filter((done, index) => done > (earlier[index] ?? 0))).toHaveLength(4))
+      await Promise.all(before.map((each) => each.stop()))
+      running = next
+      await moreTraffic()
+    }
+
+    await moreTraffic()
+    await migrate()
+    await moreTraffic()
+    // The first events of this topic come from both versions at once, so only some of them have an origin.
+    await rollOut(upgraded, () => topics.push('refunds'))
+    await rollOut(old)
+    await rollOut(upgraded)
+    traffic.isOn = false
+    await writing
+    await caughtUp()
+    expect(await count(`inbox_billing.events where status <> 'published' or attempts > 0`)).toBe(0)
+  })
+
+  it('that has joined late with startAt keeps running after the migration, after a restart and after the upgrade', async () => {
+    const { startRelay, startReplica, migrate, write, writePast, written, effects } = await upgradeFixture(old)
+    async function handlesMore(): Promise<void> {
+      await write()
+      await eventually(async () => expect(await effects()).toEqual(written(['orders'], 55)))
+    }
+    const relay = await startRelay(old)
+    await writePast()
+    const first = await startReplica(old, { startAt: 'oldest' })
+    await handlesMore()
+    await migrate()
+    await handlesMore()
+    await Promise.all([first.stop(), relay.stop()])
+    await startRelay(upgraded)
+    const restarted = await startReplica(old)
+    await handlesMore()
+    await shareSlots(restarted, await startReplica(upgraded))
+    await handlesMore()
+    await restarted.stop()
+    await handlesMore()
+  })
+
+  it('handles its old topic again after the rollback of a deployment whose further topic waits', async () => {
+    const fixture = await upgradeFixture(old)
+    const { startRelay, startReplica, migrate, write, writePast, written, effects } = fixture
+    const first = await startReplica(old)
+    await migrate()
+    await startRelay(upgraded)
+    await write()
+    await writePast('refunds')
+    await eventually(async () => expect(await effects()).toEqual(written()))
+    await first.stop()
+
+    const both = { topics: ['orders', 'refunds'] }
+    const next = await startReplica(upgraded, both)
+    await write('refunds')
+    await drainAfter(40, fixture, next)
+    await next.stop()
+    await expect(startReplica(old, both)).rejects.toThrow(asksForUpgrade)
+    const rolledBack = await startReplica(old)
+    await write()
+    await drainAfter(60, fixture, rolledBack)
+    expect(await effects()).toEqual(written())
+  })
+})
+
+/** Resolves when the inbox has this many events, and the replicas have handled all that they may. */
+async function drainAfter(events: number, { count }: UpgradeFixture, ...replicas: Consumer[]): Promise<void> {
+  await eventually(async () => expect(await count('inbox_billing.events')).toBe(events))
+  await shareSlots(...replicas)
+  await Promise.all(replicas.map((replica) => replica.drain()))
+}
+
+/** Upgrades a consumer that waits step by step, and checks after each step that it has handled nothing. */
+async function upgradedWhileWaiting() {
+  const fixture = await upgradeFixture(old)
+  const { startRelay, startReplica, migrate, write, writePast, published, effects, count } = fixture
+  let received = 20
+  async function stillWaits(...replicas: Consumer[]): Promise<void> {
+    await write()
+    await drainAfter((received += 20), fixture, ...replicas)
+    expect(await effects()).toEqual({})
+  }
+  const oldRelay = await startRelay(old)
+  await writePast()
+  // The broker still has the number 55 from before the first start of the consumer.
+  await write()
+  await published()
+  const oldReplica = await startReplica(old)
+  await stillWaits(oldReplica)
+  await migrate()
+  await stillWaits(oldReplica)
+  await shareSlots(oldRelay, await startRelay(upgraded))
+  const replica = await startReplica(upgraded)
+  await stillWaits(replica)
+  await Promise.all([oldRelay.stop(), oldReplica.stop()])
+  await eventually(async () => expect(await count('inbox_billing.holds')).toBe(0))
+  await stillWaits(replica)
+  return { ...fixture, replica, stillWaits }
+}
+
+describe.skipIf(!canRun)('a consumer that waits in the latest release', slow, () => {
+  it('still waits after the upgrade, and has every event after a backfill that replaces the messages without an origin', async () => {
+    const { backfill, write, written, effects, replica, stillWaits } = await upgradedWhileWaiting()
+    expect(await backfill()).toMatchObject({ code: 2, stderr: expect.stringContaining('--replaces unnamed') as string })
+    await stillWaits(replica)
+    expect(await backfill('--replaces', 'unnamed')).toMatchObject({ code: 0 })
+    await write()
+    await eventually(async () => expect(await effects()).toEqual(written()))
+  })
+
+  it.each([
+    ['oldest', 55],
+    ['now', 56],
+  ] as const)('still waits after the upgrade, and begins where startAt %s says', async (startAt, from) => {
+    const { startReplica, write, written, effects, replica } = await upgradedWhileWaiting()
+    await replica.stop()
+    await startReplica(upgraded, { startAt })
+    await write()
+    await eventually(async () => expect(await effects()).toEqual(written(['orders'], from)))
+  })
+
+  it('cannot be rolled back while it waits, but can after its backfill', async () => {
+    const { startReplica, backfill, write, written, effects, replica, stillWaits } = await upgradedWhileWaiting()
+    await expect(startReplica(old)).rejects.toThrow(asksForUpgrade)
+    await stillWaits(replica)
+    expect(await backfill('--replaces', 'unnamed')).toMatchObject({ code: 0 })
+    await replica.stop()
+    await startReplica(old)
+    await write()
+    await eventually(async () => expect(await effects()).toEqual(written()))
+  })
+})
+
+it.skipIf(!canRun)(
+  'a new consumer of the latest release cannot start in a migrated inbox, where it would not wait',
+  slow,
+  async () => {
+    const fixture = await upgradeFixture(old)
+    const { startRelay, startReplica, migrate, write, writePast, effects } = fixture
+    await startRelay(old)
+    await writePast()
+    await write()
+    await migrate()
+    await expect(startReplica(old)).rejects.toThrow(asksForUpgrade)
+    await drainAfter(20, fixture, await startReplica(upgraded))
+    expect(await effects()).toEqual({})
+  },
+)
