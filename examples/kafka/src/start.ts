@@ -7,7 +7,9 @@ const interrupt = (): never => process.exit(143)
 process.once('SIGTERM', interrupt).once('SIGINT', () => process.exit(130))
 // The relay starts first because it creates the topic. Otherwise the consumer would warn that the topic is missing.
 await import('./relay.ts')
-const [{ orders }] = await Promise.all([import('./write.ts'), import('./consume.ts')])
+// The consumer starts before the first event. Otherwise it could wait a moment until that event has arrived.
+await import('./consume.ts')
+const { orders } = await import('./write.ts')
 
 const pool = new pg.Pool({ connectionString: setting('BILLING_DATABASE_URL') })
 pool.on('error', (error) => console.error(error.message))

@@ -5,7 +5,9 @@ import { setting } from './settings.ts'
 
 const interrupt = (): never => process.exit(143)
 process.once('SIGTERM', interrupt).once('SIGINT', () => process.exit(130))
-const [{ orders }] = await Promise.all([import('./write.ts'), import('./relay.ts'), import('./consume.ts')])
+// The consumer starts before the first event. Otherwise it could wait a moment until that event has arrived.
+await Promise.all([import('./relay.ts'), import('./consume.ts')])
+const { orders } = await import('./write.ts')
 
 const pool = new pg.Pool({ connectionString: setting('BILLING_DATABASE_URL') })
 pool.on('error', (error) => console.error(error.message))
