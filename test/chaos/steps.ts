@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import type pg from 'pg'
 import { readBookings } from './business-rows.ts'
 import type { Placed } from './causal-order.ts'
 import type { Fixture } from './fixture.ts'
@@ -30,6 +31,11 @@ export function createSteps(standstillMs: number, { say, signal }: Program) {
   }
 
   return { until, noting, unexpected }
+}
+
+/** Counts rows. `from` is a table, and may have a condition. */
+export async function count(db: pg.Pool, from: string): Promise<number> {
+  return Number((await db.query<{ count: string }>(`select count(*) from ${from}`)).rows[0]?.count)
 }
 
 /** A transaction has committed if the producer's database has its business row. */

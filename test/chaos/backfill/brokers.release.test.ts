@@ -1,10 +1,10 @@
 import { available } from '@inorder/harness'
 import { canStartBroker } from '@inorder/harness-brokers'
 import { expect, test } from 'vitest'
+import { fourBrokers } from '../broker-options.ts'
 import { patience, play } from '../play.ts'
-import { backfillBrokers } from './command.ts'
 
-test.for(backfillBrokers)(
+test.for(fourBrokers)(
   'a backfilled table equals the tables of its producer on %s',
   { timeout: patience },
   async (broker, { skip }) => {

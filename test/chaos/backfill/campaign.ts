@@ -4,10 +4,10 @@ import { type BrokerName, startBroker } from '@inorder/harness-brokers'
 import pg from 'pg'
 import { bundle } from '../bundle.ts'
 import type { Program } from '../program.ts'
-import { createSteps } from '../steps.ts'
+import { count, createSteps } from '../steps.ts'
 import type { MemberOrders } from './member-process.ts'
-import { createTables, differences, query, reset, topic } from './tables.ts'
-import { importAccounts, startWriters } from './writers.ts'
+import { createTables, differences, queryOf, reset, topic } from './tables.ts'
+import { importAccounts, ofAccounts, startWriters } from './writers.ts'
 
 export interface BackfillPlan {
   readonly broker: BrokerName
@@ -16,6 +16,7 @@ export interface BackfillPlan {
   readonly standstillMs: number
 }
 
+const query = queryOf(topic)
 const backfills = [{}, { query, reset }, { query, reset }]
 
 /** Runs three backfills with its own servers, compares the tables after each of them, and cleans up. */
@@ -35,8 +36,6 @@ export async function runBackfills({ broker: brokerName, seed, standstillMs }: B
   const [shop, ledger] = [await createDatabase('shop'), await createDatabase('ledger')]
   await createTables(shop, ledger)
   const memberProgram = await bundle(new URL('member-process.ts', import.meta.url))
-  const count = async (db: pg.Pool, from: string): Promise<number> =>
-    Number((await db.query<{ count: string }>(`select count(*) from ${from}`)).rows[0]?.count)
 
   /** Each role has its own pooler, and returns the function that starts a process with that role. */
   async function prepare(name: MemberOrders['name']) {
@@ -68,8 +67,8 @@ export async function runBackfills({ broker: brokerName, seed, standstillMs }: B
   }
 
   /** Writes under these conditions until `work` has ended. */
-  async function whileWriting(work: () => Promise<unknown>, isHurried?: boolean): Promise<void> {
-    const writers = startWriters(shop, random.below(1e9), isHurried)
+  async function whileWriting(work: () => Promise<unknown>, workload = ofAccounts): Promise<void> {
+    const writers = startWriters(shop, random.below(1e9), workload)
     await work().finally(() => writers.stop())
   }
 
@@ -79,7 +78,7 @@ export async function runBackfills({ broker: brokerName, seed, standstillMs }: B
   }
 
   // The broker lacks the first events, so the consumer joins late, and waits for the first backfill.
-  await whileWriting(() => writeMore(1200), true)
+  await whileWriting(() => writeMore(1200), { ...ofAccounts, isHurried: true })
   await shop.query("update outbox.events set status = 'published', published_at = now()")
   const running = { relay: await start.relay(), consumer: await start.consumer() }
   const [wrong, surprises]: [string[], string[]] = [[], []]
@@ -94,9 +93,9 @@ export async function runBackfills({ broker: brokerName, seed, standstillMs }: B
     })
     const unpublished = (db: pg.Pool, schema: string) => count(db, `${schema}.events where status <> 'published'`)
     await until('published', () => unpublished(shop, 'outbox'))
-    await noting(until('equal', async () => (await differences(shop, ledger)).length, signal, 'rows'))
+    await noting(until('equal', async () => (await differences([shop], ledger)).length, signal, 'rows'))
     await noting(until('handled', () => unpublished(ledger, 'inbox_billing')))
-    wrong.push(...(await differences(shop, ledger)))
+    wrong.push(...(await differences([shop], ledger)))
     surprises.push(...(await ledger.query<{ what: string }>('table surprises')).rows.map(({ what }) => what))
     if (unexpected.length > 0) break
   }

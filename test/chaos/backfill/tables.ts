@@ -13,24 +13,31 @@ export interface Change {
 }
 
 const keySql = "region || ':' || number"
-export const query = `select ${keySql} as key, 'opened' as type, json_build_object('amount', balance, 'version', version) as payload from accounts`
+export const queryOf = (table: string): string =>
+  `select ${keySql} as key, 'opened' as type, json_build_object('amount', balance, 'version', version) as payload from ${table}`
 export const reset = 'truncate balances, surprises'
 
 /** Each statement changes one row if its event comes at the right place in its key. */
-const statements = {
-  opened: 'insert into balances values ($1, $2, $3) on conflict do nothing',
-  moved: 'update balances set balance = balance + $2, version = $3 where key = $1 and version = $3 - 1',
-  closed: 'delete from balances where key = $1 and balance = $2 and version = $3 - 1',
+const statementsOn = (table: string) => ({
+  opened: `insert into ${table} values ($1, $2, $3) on conflict do nothing`,
+  moved: `update ${table} set balance = balance + $2, version = $3 where key = $1 and version = $3 - 1`,
+  closed: `delete from ${table} where key = $1 and balance = $2 and version = $3 - 1`,
+})
+
+export type ChangeType = keyof ReturnType<typeof statementsOn>
+
+/** The handler keeps the balances in `table`, and notes an event that is repeated or too early in the table `surprises`. */
+export function handlerFor(table: string): ConsumerHandler<pg.ClientBase> {
+  const statements = statementsOn(table)
+  return async ({ topic, key, type, payload }, { tx }) => {
+    const { amount, version } = JSON.parse(Buffer.from(payload ?? []).toString()) as Change
+    const { rowCount } = await tx.query(statements[type as ChangeType], [key, amount, version])
+    if (rowCount !== 1)
+      await tx.query('insert into surprises values ($1)', [`${topic} ${key} ${type} at version ${version}`])
+  }
 }
 
-export type ChangeType = keyof typeof statements
-
-const handle: ConsumerHandler<pg.ClientBase> = async ({ key, type, payload }, { tx }) => {
-  const { amount, version } = JSON.parse(Buffer.from(payload ?? []).toString()) as Change
-  const { rowCount } = await tx.query(statements[type as ChangeType], [key, amount, version])
-  if (rowCount !== 1) await tx.query('insert into surprises values ($1)', [`${key} ${type} at version ${version}`])
-}
-
+const handle = handlerFor('balances')
 export const handlers = { opened: handle, moved: handle, closed: handle }
 
 /** Creates both schemas, and gives the roles `relay`, `consumer` and `operator` what SECURITY.md lists for them. */
@@ -54,12 +61,17 @@ export async function createTables(shop: pg.Pool, ledger: pg.Pool): Promise<void
 }
 
 /** Lists the accounts that only one side has, or that differ. */
-export async function differences(shop: pg.Pool, ledger: pg.Pool): Promise<string[]> {
-  const read = async (db: pg.Pool, key: string, table: string): Promise<Set<string>> => {
+export async function differences(
+  shops: readonly pg.Pool[],
+  ledger: pg.Pool,
+  tables = { ofShops: 'accounts', ofLedger: 'balances' },
+): Promise<string[]> {
+  const read = async (db: pg.Pool, key: string, table: string): Promise<string[]> => {
     const text = `select ${key} || ' has ' || balance || ' at version ' || version as line from ${table}`
-    return new Set((await db.query<{ line: string }>(text)).rows.map(({ line }) => line))
+    return (await db.query<{ line: string }>(text)).rows.map(({ line }) => line)
   }
-  const [accounts, balances] = [await read(shop, keySql, 'accounts'), await read(ledger, 'key', 'balances')]
+  const accounts = new Set((await Promise.all(shops.map((shop) => read(shop, keySql, tables.ofShops)))).flat())
+  const balances = new Set(await read(ledger, 'key', tables.ofLedger))
   return [
     ...[...accounts.difference(balances)].map((line) => `the producer's ${line}`),
     ...[...balances.difference(accounts)].map((line) => `the consumer's ${line}`),

@@ -4,47 +4,66 @@ import { createRandom } from '@inorder/harness'
 import type pg from 'pg'
 import { type Change, type ChangeType, topic } from './tables.ts'
 
-const hands = 6
-const accountsOfAHand = 30
-
-const statements: Record<ChangeType, string> = {
-  opened: 'insert into accounts values ($1, $2, $3, $4)',
-  moved: 'update accounts set balance = balance + $3, version = $4 where (region, number) = ($1, $2)',
-  closed: 'delete from accounts where (region, number, balance, version) = ($1, $2, $3, $4 - 1)',
+export interface Workload {
+  /** The topic of the events, which is also the name of the table. */
+  readonly topic: string
+  readonly regions: readonly string[]
+  /** There is one hand for each entry, and it keeps a transaction open for up to this time. */
+  readonly longestPausesMs: readonly number[]
+  /** Hurried writers neither wait nor roll back, because a gap among the first row ids would look like a purge. */
+  readonly isHurried?: boolean
 }
 
-/**
- * Changes accounts until `stop` is called. Each hand has its own accounts, so it can enqueue before it locks a row.
- * Hurried writers neither wait nor roll back, because a gap among the first row ids would look like a purge.
- */
-export function startWriters(shop: pg.Pool, seed: number, isHurried = false): { stop(): Promise<void> } {
-  const outbox = createOutbox({ client: fromPg(shop) })
-  let isStopped = false
+/** Half of the hands keep a row id open most of the time, which is what the cut of a backfill must not cover. */
+export const ofAccounts: Workload = { topic, regions: ['eu', 'us'], longestPausesMs: [1000, 60, 1000, 60, 1000, 60] }
 
-  async function write(hand: number): Promise<void> {
+const accountsOfAHand = 30
+
+const statementsOn = (table: string): Record<ChangeType, string> => ({
+  opened: `insert into ${table} values ($1, $2, $3, $4)`,
+  moved: `update ${table} set balance = balance + $3, version = $4 where (region, number) = ($1, $2)`,
+  closed: `delete from ${table} where (region, number, balance, version) = ($1, $2, $3, $4 - 1)`,
+})
+
+export interface Writers {
+  /** Returns how many events they have committed. */
+  readonly committed: () => number
+  stop(): Promise<void>
+}
+
+/** Changes accounts until `stop` is called. Each hand has its own accounts, so it can enqueue before it locks a row. */
+export function startWriters(shop: pg.Pool, seed: number, workload: Workload): Writers {
+  const { topic, regions, longestPausesMs, isHurried = false } = workload
+  const [hands, statements] = [longestPausesMs.length, statementsOn(topic)]
+  const outbox = createOutbox({ client: fromPg(shop) })
+  let [isStopped, committed] = [false, 0]
+
+  async function write(longestPauseMs: number, hand: number): Promise<void> {
     const random = createRandom(seed + hand)
     const tx = await shop.connect()
     using _tx = { [Symbol.dispose]: () => tx.release(true) }
     while (!isStopped) {
-      const account = [random.pick(['eu', 'us']), hands * random.below(accountsOfAHand) + hand]
+      const account = [random.pick(regions), hands * random.below(accountsOfAHand) + hand]
       await tx.query(random.chance(0.3) ? 'begin isolation level repeatable read' : 'begin')
-      const text = 'select balance as amount, version from accounts where (region, number) = ($1, $2)'
+      const text = `select balance as amount, version from ${topic} where (region, number) = ($1, $2)`
       const [known] = (await tx.query<Change>(text, account)).rows
       const type = known === undefined ? 'opened' : random.chance(0.05) ? 'closed' : 'moved'
       const amount = type === 'closed' ? known?.amount : 1 + random.below(100)
       const version = (known?.version ?? 0) + 1
       await outbox.enqueue(tx, { topic, key: account.join(':'), type, payload: { amount, version } })
-      // Half of the hands keep a row id open most of the time, which is what the cut of a backfill must not cover.
-      if (!isHurried) await delay(random.below(hand % 2 === 0 ? 1000 : 60))
+      if (!isHurried) await delay(random.below(longestPauseMs))
       await tx.query(statements[type], [...account, amount, version])
-      await tx.query(!isHurried && random.chance(0.05) ? 'rollback' : 'commit')
+      const commits = isHurried || !random.chance(0.05)
+      await tx.query(commits ? 'commit' : 'rollback')
+      if (commits) committed++
     }
   }
 
-  const written = Promise.all(Array.from({ length: hands }, (_, hand) => write(hand)))
+  const written = Promise.all(longestPausesMs.map(write))
   // `stop` reports a failure.
   written.catch(() => undefined)
   return {
+    committed: () => committed,
     async stop() {
       isStopped = true
       await written

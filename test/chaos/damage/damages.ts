@@ -51,16 +51,17 @@ export function moveGroupToEnd(address: BrokerAddress): Promise<void> {
   )()
 }
 
-const byRedis = (url: string) => (work: (redis: Redis) => Promise<unknown>) => async () => {
+export const byRedis = (url: string) => (work: (redis: Redis) => Promise<unknown>) => async () => {
   const redis = new Redis(url)
   await work(redis).finally(() => redis.disconnect())
 }
 
-const byKafka = (brokers: readonly string[]) => (work: (admin: kafkajs.Admin) => Promise<unknown>) => async () => {
-  const admin = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.NOTHING }).admin()
-  await admin.connect()
-  await work(admin).finally(() => admin.disconnect())
-}
+export const byKafka =
+  (brokers: readonly string[]) => (work: (admin: kafkajs.Admin) => Promise<unknown>) => async () => {
+    const admin = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.NOTHING }).admin()
+    await admin.connect()
+    await work(admin).finally(() => admin.disconnect())
+  }
 
 function ofRedis(url: string, random: Random): Damages {
   const by = byRedis(url)

@@ -1,6 +1,7 @@
 import { SNS } from '@aws-sdk/client-sns'
+import { SQS } from '@aws-sdk/client-sqs'
 import type { Publisher, Receiver } from '@inorder/core'
-import { anybody, type Broker } from '@inorder/harness-brokers'
+import { anybody, type Broker, publisherFor, receiverFor } from '@inorder/harness-brokers'
 import { rabbitMqPublisher, rabbitMqReceiver } from '@inorder/relay-rabbitmq'
 import { snsFifoPublisher } from '@inorder/relay-sqs-fifo/sns'
 
@@ -14,11 +15,17 @@ export interface Route {
 /** Whether the broker keeps messages after they were read, and so has consumer groups with positions. */
 export const hasPositions = ({ address }: Route): boolean => address.kind === 'redis' || address.kind === 'kafka'
 
-/** Gives every consumer all events. On RabbitMQ and SNS, a consumer's queue exists only from its first start. */
-export function fanOut(broker: Broker): Route {
-  const { address } = broker
-  if (address.kind === 'sqs') return throughSns(broker, address.endpoint)
-  if (address.kind !== 'rabbitmq') return broker
+/**
+ * Gives every consumer all events. On RabbitMQ and SNS, a consumer's queue exists only from its first start. An address is enough, so
+ * that another process can take the same route.
+ */
+export function fanOut(
+  { address }: Pick<Broker, 'address'>,
+  allTopics: readonly string[] = ['orders', 'carts'],
+): Route {
+  if (address.kind === 'sqs') return throughSns(address.endpoint, allTopics)
+  if (address.kind !== 'rabbitmq')
+    return { address, publisher: () => publisherFor(address), receiver: (topics) => receiverFor(address, topics) }
   const [{ url, queueType }, exchange] = [address, 'events']
   return {
     address,
@@ -30,7 +37,8 @@ export function fanOut(broker: Broker): Route {
   }
 }
 
-function throughSns(broker: Broker, endpoint: string): Route {
+function throughSns(endpoint: string, allTopics: readonly string[]): Route {
+  const address = { kind: 'sqs', endpoint } as const
   const config = { ...anybody, endpoint }
   const arnOf = (kind: string, name: string): string => `arn:aws:${kind}:${config.region}:000000000000:${name}.fifo`
   async function withClient(use: (sns: SNS) => Promise<unknown>): Promise<void> {
@@ -38,19 +46,22 @@ function throughSns(broker: Broker, endpoint: string): Route {
     await use(sns).finally(() => sns.destroy())
   }
   return {
-    address: broker.address,
+    address,
     async publisher() {
-      for (const name of ['orders', 'carts'])
+      for (const name of allTopics)
         await withClient((sns) => sns.createTopic({ Name: `${name}.fifo`, Attributes: { FifoTopic: 'true' } }))
       return snsFifoPublisher({ config, topic: ({ topic }) => arnOf('sns', topic) })
     },
     async receiver(topics, queue) {
-      await broker.create([queue])
+      const sqs = new SQS(config)
+      await sqs
+        .createQueue({ QueueName: `${queue}.fifo`, Attributes: { FifoQueue: 'true' } })
+        .finally(() => sqs.destroy())
       for (const topic of topics) {
         const subscription = { TopicArn: arnOf('sns', topic), Protocol: 'sqs', Endpoint: arnOf('sqs', queue) }
         await withClient((sns) => sns.subscribe({ ...subscription, Attributes: { RawMessageDelivery: 'true' } }))
       }
-      return broker.receiver([queue])
+      return receiverFor(address, [queue])
     },
   }
 }
