@@ -55,7 +55,7 @@ export function readChaosOptions(args: readonly string[], list: string): ChaosOp
     .option('--backoff-ms <ms>', 'first wait after a rejection', whole(0))
     .addHelpText(
       'after',
-      `\nPresets:\n${list}\n\nFrom commit to effect: npm run campaign -- effects --help\nA backfill: npm run campaign -- backfill --help\nA slow database: npm run campaign -- slow --help`,
+      `\nPresets:\n${list}\n\nFrom commit to effect: npm run campaign -- effects --help\nA backfill: npm run campaign -- backfill --help\nConsumers, topics and producers that join: npm run campaign -- joins --help\nA slow database: npm run campaign -- slow --help`,
     )
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
     .parse(args, { from: 'user' })

@@ -6,6 +6,7 @@ import { runDeploymentsCommand } from './deployments/command.ts'
 import { runEffectsCommand } from './effects/command.ts'
 import { neededServers } from './fixture-options.ts'
 import { runFlappingCommand } from './flapping/command.ts'
+import { runJoinsCommand } from './joins/command.ts'
 import { judge } from './judge.ts'
 import { keepEvidence } from './keep-evidence.ts'
 import { presets } from './presets.ts'
@@ -21,6 +22,7 @@ forgetShellServers()
 if (process.argv[2] === 'effects') await runEffectsCommand(process.argv.slice(3))
 if (process.argv[2] === 'deployments') await runDeploymentsCommand(process.argv.slice(3))
 if (process.argv[2] === 'backfill') await runBackfillCommand(process.argv.slice(3))
+if (process.argv[2] === 'joins') await runJoinsCommand(process.argv.slice(3))
 if (process.argv[2] === 'citus') await runCitusCommand(process.argv.slice(3))
 if (process.argv[2] === 'flapping') await runFlappingCommand(process.argv.slice(3))
 if (process.argv[2] === 'slow') await runSlowCommand(process.argv.slice(3))
