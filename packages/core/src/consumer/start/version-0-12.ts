@@ -49,6 +49,7 @@ function hasLetBegin({ handlers, since, until }: TopicDeployment, facts: AllFact
 function seemsInTime({ createdAt }: StartQuestion, facts: AllFacts, joinedAt: number): boolean {
   // A relay of version 0.12 runs beside newer relays.
   if (facts.handlesSome && createdAt >= joinedAt - graceMs) return true
+  if (facts.waitsForSome) return false
   const isFurtherTopic = joinedAt > firstSince(facts.deployments, facts)
   return (facts.firstCreatedAt ?? createdAt) >= joinedAt - graceMs && (facts.hasFirst || isFurtherTopic)
 }

@@ -113,6 +113,7 @@ const cases: Readonly<Record<string, readonly Case[]>> = {
     ['it has a low row id, but is a day old', 'waits', { origin: unnamed, hasFirst: true, firstCreatedAt: ago(day) }],
     ['a low row id follows while the consumer waits', 'waits', { origin: unnamed, hasFirst: true, stored: waiting }],
     ['it is of a further topic', 'version 0.12', { origin: unnamed, ...furtherTopic }],
+    ['it is of a further topic whose other messages wait', 'waits', { origin: unnamed, ...furtherTopic, waitsForSome: true }],
     ['an old relay runs beside newer relays', 'version 0.12', { origin: unnamed, handlesSome: true }],
     ['it is a day older than a consumer that handles newer messages', 'waits', { origin: unnamed, handlesSome: true, createdAt: ago(day) }],
   ],
