@@ -53,6 +53,17 @@ describe('a backfill of several outboxes', () => {
     expect(await cli([eu, us], 'verify', '--consumer', 'billing', '--grace', '0')).toMatchObject({ code: 0 })
   })
 
+  it('needs no query because of a new tenant whose outbox has never had an event', async () => {
+    const { producer, start, backfill, effects } = await producersAndInbox()
+    const [eu, fresh] = [await producer('eu'), await producer('fresh')]
+    await eu.send('e1 e2')
+    const replica = await start()
+    await replica.deliver('e2')
+    expect(await backfill([eu, fresh])).toMatchObject({ code: 0, stdout: expect.stringContaining('From: outbox 2, ') })
+    await replica.drain()
+    expect(await effects()).toBe('e1 e2')
+  })
+
   it('runs one query in each shard, and drops the messages that its rows stand for', async () => {
     const { eu, us, replica, backfill, effects, cli } = await twoShards()
     await eu.pool.query(`create table orders as ${rowsOf('e8')}`)
