@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib'
 import { type OutboxEvent, readWireHeaders, type Rejection, type WireEvent } from '@inorder/core'
 import { wireHeaders } from '@inorder/core/adapter'
+import { wireNames } from '@inorder/core/internal/kit'
 import type { Message, Options } from 'amqplib'
 
 /** A decoded message, with the field names of the event. */
@@ -90,7 +91,8 @@ export function refusalOf(
       return {
         reason: `The name of the header ${name.slice(0, 40)}… has ${length} bytes, but RabbitMQ accepts at most ${shortTextBytes}`,
       }
-    table += length + Buffer.byteLength(value) + 6
+    // Both limits leave room for the origin, so that it takes none from the headers of the event.
+    if (name !== wireNames.origin) table += length + Buffer.byteLength(value) + 6
   }
   const most = Math.min(headerTableBytes, frameBytes - otherPropertiesBytes)
   if (table <= most) return undefined
