@@ -43,6 +43,13 @@ describe('the headers of a request', () => {
     })
   })
 
+  it('have the origin only when they contain all, apart from a header of the event with the same name', () => {
+    const one = event({ origin: '7@1767312379536123', headers: { 'inorder-origin': 'mine' } })
+    expect(headersOf(one, [secret], 'standard', 0)).not.toHaveProperty('inorder-origin')
+    const decoded = decodeRequest(headersOf(one, [secret], 'all', 0), bodyOf(one))
+    expect(decoded).toMatchObject({ origin: one.origin, headers: one.headers })
+  })
+
   it('return every event unchanged when they contain all', () => {
     const headers = { traceparent: '00-1-2-01', 'Host ': 'a\r\nb', 'transfer-encoding': 'chunked', ö: '100 % 😀' }
     for (const payload of [Buffer.from('a'), Buffer.alloc(0), null]) {
