@@ -75,7 +75,9 @@ const cases: Readonly<Record<string, readonly Case[]>> = {
   ],
   'a clock of the outbox that is ten minutes ahead': [
     ['the consumer came five minutes after the topic', 'waits', { origin: begunAgo(15 - 10), createdAt: ago(-10) }],
-    ['the consumer came five minutes before the topic', 'was there', { origin: begunAgo(5 - 10), createdAt: ago(-10) }],
+    ['the consumer came after the topic, and gets one of its first messages', 'waits', { origin: begunAgo(2 - 10), createdAt: ago(2 - 10), deployments: [deployed(1)] }],
+    ['the consumer came five minutes before the topic', 'first event', { origin: begunAgo(5 - 10), createdAt: ago(-10), hasFirst: true }],
+    ['the consumer came a day before the topic', 'was there', { origin: begunAgo(5 - 10), createdAt: ago(-10), deployments: [deployed(day)] }],
   ],
   'a clock of the outbox that is ten minutes behind': [
     ['the consumer came five minutes before the topic', 'first event', { origin: begunAgo(5 + 10), createdAt: ago(10), hasFirst: true }],
