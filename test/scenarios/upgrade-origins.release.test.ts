@@ -139,9 +139,10 @@ async function upgradedWhileWaiting() {
   const oldReplica = await startReplica(old)
   await stillWaits(oldReplica)
   await migrate()
-  await stillWaits(oldReplica)
-  await shareSlots(oldRelay, await startRelay(upgraded))
+  // The old replica keeps running, and loses its keys at the end of its lease.
   const replica = await startReplica(upgraded)
+  await stillWaits(replica)
+  await shareSlots(oldRelay, await startRelay(upgraded))
   await stillWaits(replica)
   await Promise.all([oldRelay.stop(), oldReplica.stop()])
   await eventually(async () => expect(await count('inbox_billing.holds')).toBe(0))
