@@ -77,9 +77,10 @@ export async function runSickness(plan: SicknessPlan, { say, signal }: Program):
   await createTables(db)
   const core = plan.released ? open.use(await extractReleasedCore(latestRelease)) : undefined
   const members: Member[] = [await startMember('process-1', fixture, open)]
-  members.push(...(await Promise.all(['process-2', 'process-3'].map((name) => startMember(name, fixture, open, core)))))
   await writers.start()
   await until('applied at the start', () => ask('select 100 - count(*) from effects'))
+  // A new inbox refuses the replicas of version 0.12 until its consumer has begun.
+  members.push(...(await Promise.all(['process-2', 'process-3'].map((name) => startMember(name, fixture, open, core)))))
   await recovery('at the start')
 
   const longestWaitSeconds: Record<string, number> = {}
