@@ -97,7 +97,7 @@ describe('a consumer that has missed nothing', () => {
     const { send, start, effects, billing } = await backfillEnds()
     const withHistory = { hasHistory: true, sources: [{ broker: 'kafka', name: 'shop' }] }
     await send('b1 b2', { ...refunds, created_at: ago('1 day') })
-    const before = await start({ startAt: 'now' }, withHistory)
+    const before = await start({}, withHistory)
     await billing.pool.query(`update inbox_billing.deployments set since = ${ago('2 hours')}`)
     await before.deliver('b2', { storedAt: new Date(Date.now() - 3_600_000) })
     await before.stop()
