@@ -80,6 +80,7 @@ export async function runBackfills({ broker: brokerName, seed, standstillMs }: B
   // The broker lacks the first events, so the consumer joins late, and waits for the first backfill.
   await whileWriting(() => writeMore(1200), { ...ofAccounts, isHurried: true })
   await shop.query("update outbox.events set status = 'published', published_at = now()")
+  await shop.query('insert into outbox.beginnings (topic, first_id) values ($1, 1)', [topic])
   const running = { relay: await start.relay(), consumer: await start.consumer() }
   const [wrong, surprises]: [string[], string[]] = [[], []]
   for (const [round, backfill] of backfills.entries()) {

@@ -55,7 +55,7 @@ export async function createTables(shop: pg.Pool, ledger: pg.Pool): Promise<void
   const onInbox = `${grantsOf('relay').replaceAll('to relay', 'to consumer')} ${grantsOf('operator')}`
   await ledger.query(`${onInbox.replaceAll(/\boutbox\b/g, 'inbox_billing')} ${ofBackfill}
     grant insert on inbox_billing.events to consumer; grant select, update, delete on inbox_billing.processed_events to consumer;
-    grant insert, update on inbox_billing.sources, inbox_billing.positions to consumer;
+    grant insert, update on inbox_billing.sources, inbox_billing.positions, inbox_billing.starts to consumer;
     create table balances (key text primary key, balance int not null, version int not null); create table surprises (what text);
     grant select, insert, update, delete on balances, surprises to consumer; grant truncate on balances, surprises to operator`)
 }
