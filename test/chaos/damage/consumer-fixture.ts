@@ -18,7 +18,7 @@ export interface Deployment {
   readonly ignoresOthers?: boolean
   readonly queue?: string
   readonly group?: string
-  readonly startAt?: 'now'
+  readonly startAt?: 'now' | 'oldest'
   readonly maxBacklog?: number
   /** Whether a handler applies a step although the step before it is missing. */
   readonly acceptsGaps?: boolean

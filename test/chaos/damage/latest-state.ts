@@ -22,6 +22,8 @@ export async function playLatestState(route: Route, random: Random): Promise<voi
     route,
     acceptsGaps: true,
     storesState: true,
+    // It needs no past, and would otherwise wait for a backfill.
+    startAt: 'oldest',
   })
   const operator = new Operator(shop, billing)
 
