@@ -105,8 +105,8 @@ async function consumeUntil(
 /** A consumer has had an event of a topic with an unknown past for over a minute, and waits for its backfill. */
 export function lateConsumer(fixture: TelemetryFixture): Promise<Seen> {
   const receive: Receiver['receive'] = async ({ signal }) => {
-    await fixture.pool.query(`insert into inbox_billing.events (topic, key, payload, outbox_id, origin, ready_at)
-      values ('orders', 'order-7', '1', 5000, '0@1767312379536123', now() - interval '61 s')`)
+    await fixture.pool.query(`insert into inbox_billing.events (topic, key, payload, outbox_id, origin, offered_at, ready_at)
+      values ('orders', 'order-7', '1', 5000, '0@1767312379536123', 'infinity', now() - interval '61 s')`)
     await once(signal, 'abort')
   }
   return consumeUntil(fixture, { receive }, 'outbox_oldest_unpaused_age_seconds')
