@@ -59,7 +59,10 @@ describe('a backfill of several outboxes', () => {
     await eu.send('e1 e2')
     const replica = await start()
     await replica.deliver('e2')
-    expect(await backfill([eu, fresh])).toMatchObject({ code: 0, stdout: expect.stringContaining('From: outbox 2, ') })
+    expect(await backfill([eu, fresh])).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('From: outbox 2, ') as string,
+    })
     await replica.drain()
     expect(await effects()).toBe('e1 e2')
   })
