@@ -58,7 +58,7 @@ export async function upgradeFixture(old: Version, keyCount = 20) {
         client: version.fromPg(pool),
         db: pool,
         receiver: topics.map((stream) => version.redisStreamsReceiver({ url: redis.url, stream })),
-        handlers: Object.fromEntries(topics.map((topic) => [topic, effect])),
+        handlers: { ...Object.fromEntries(topics.map((topic) => [topic, effect])), ignored: null },
         ...shared,
         ...more,
       }),
@@ -87,10 +87,16 @@ export async function upgradeFixture(old: Version, keyCount = 20) {
       await published()
       await admin.xtrim(topic, 'MAXLEN', 0)
     },
-    /** Applies the new migrations to the outbox and to the inbox. */
-    migrate: async (): Promise<void> => {
-      for (const end of [outboxOf(upgraded), consumerOf(upgraded)])
-        expect((await end.migrate()).applied).not.toEqual([])
+    /** Commits an event of `orders` whose type the consumer ignores. */
+    writeIgnored: () =>
+      writer.transaction(pool, (tx) =>
+        writer.enqueue(tx, { topic: 'orders', type: 'ignored', key: 'key-0', payload: 0 }),
+      ),
+    /** Applies the new migrations to the outbox and to the inbox, or only to one of them. */
+    migrate: async (only?: 'outbox' | 'inbox'): Promise<void> => {
+      const ends = { outbox: outboxOf, inbox: consumerOf }
+      for (const end of only === undefined ? Object.values(ends) : [ends[only]])
+        expect((await end(upgraded).migrate()).applied).not.toEqual([])
     },
     startRelay: async (version: Version): Promise<current.Relay> => {
       const relay = outboxOf(version).relay({ publisher: version.redisStreamsPublisher({ url: redis.url }), ...shared })

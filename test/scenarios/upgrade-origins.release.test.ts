@@ -198,3 +198,22 @@ it.skipIf(!canRun)(
     expect(await effects()).toEqual({})
   },
 )
+
+it.skipIf(!canRun)(
+  'a new consumer that has only ignored events of the latest release does not wait when its producer is upgraded',
+  slow,
+  async () => {
+    const { startRelay, startReplica, migrate, write, writeIgnored, written, effects, count } =
+      await upgradeFixture(old)
+    await migrate('inbox')
+    await startReplica(upgraded)
+    const oldRelay = await startRelay(old)
+    await writeIgnored()
+    await eventually(async () => expect(await count('inbox_billing.events')).toBe(1))
+    await oldRelay.stop()
+    await migrate('outbox')
+    await startRelay(upgraded)
+    await write()
+    await eventually(async () => expect(await effects()).toEqual(written()))
+  },
+)

@@ -12,6 +12,8 @@ export function version012FactsSql({ quotedSchema: schema }: Names): string {
   'firstCreatedAt', (select date_part('epoch', min(first_created_at)) * 1000 from ${schema}.received_kinds where topic = $1::text),
   'waitsForSome', exists (${starts} and waits),
   'handlesSome', exists (${starts} and not waits and reason <> 'startAt'),
+  'hasUndecidedFirst', exists (select from ${schema}.origins where topic = $1::text and origin = '${unnamedOrigin}' and has_first)
+    and not exists (${starts} and origin = '${unnamedOrigin}'),
   'handlesUnnamed', exists (${starts} and not waits and reason <> 'startAt' and origin = '${unnamedOrigin}')
     or exists (select from ${schema}.covered where topic = $1::text having bool_and(origin = '${unnamedOrigin}')))`
 }

@@ -24,6 +24,8 @@ export interface Version012Facts {
   readonly handlesSome: boolean
   /** Whether it handles the messages of the topic that have no origin. */
   readonly handlesUnnamed: boolean
+  /** Whether it has one of an outbox's first 1,000 events without an origin, but no such message has had its turn yet. */
+  readonly hasUndecidedFirst: boolean
 }
 
 type AllFacts = StartFacts & Version012Facts
@@ -32,9 +34,14 @@ type AllFacts = StartFacts & Version012Facts
 export function continuesVersion012(question: StartQuestion, facts: AllFacts): boolean {
   const handling = deploymentsWithHandler(question.topic, facts)
   if (!facts.waitsForSome && handling.some((each) => hasLetBegin(each, facts))) return true
-  if (question.origin === unnamedOrigin) return seemsInTime(question, facts, firstSince(handling, facts))
-  // The migration of an outbox gives the topics that it has already sent such an origin.
-  return hasUnknownPast(question.origin) && facts.handlesUnnamed
+  const joinedAt = firstSince(handling, facts)
+  if (question.origin === unnamedOrigin) return seemsInTime(question.createdAt, facts, joinedAt)
+  // The migration of an outbox gives the topics that it has already sent such an origin. It shares the answer of the earlier messages.
+  if (!hasUnknownPast(question.origin)) return false
+  const { handlesUnnamed, hasUndecidedFirst, firstCreatedAt } = facts
+  return (
+    handlesUnnamed || (hasUndecidedFirst && seemsInTime(firstCreatedAt ?? 0, { ...facts, hasFirst: true }, joinedAt))
+  )
 }
 
 /** Whether this is a deployment of an earlier version, which has handled the topic or would have handled it. */
@@ -46,7 +53,7 @@ function hasLetBegin({ handlers, since, until }: TopicDeployment, facts: AllFact
 }
 
 /** A message without an origin gets the guess of version 0.12. For such a message, `hasFirst` means any of an outbox's first 1,000 events. */
-function seemsInTime({ createdAt }: StartQuestion, facts: AllFacts, joinedAt: number): boolean {
+function seemsInTime(createdAt: number, facts: AllFacts, joinedAt: number): boolean {
   // A relay of version 0.12 runs beside newer relays.
   if (facts.handlesSome && createdAt >= joinedAt - graceMs) return true
   if (facts.waitsForSome) return false

@@ -43,6 +43,7 @@ const usual: Facts & StartQuestion = {
   waitsForSome: false,
   handlesSome: false,
   handlesUnnamed: false,
+  hasUndecidedFirst: false,
 }
 
 function outcomeOf(given: Case[2]): string {
@@ -107,6 +108,8 @@ const cases: Readonly<Record<string, readonly Case[]>> = {
     ['it ran before deployments were recorded', 'version 0.12', { hasEarlierPast: true, origin: unknownPast }],
     ['it ran before that record, and gets a further topic', 'waits', { ...furtherTopic, hasEarlierPast: true }],
     ['its producer is migrated', 'version 0.12', { origin: unknownPast, handlesUnnamed: true }],
+    ['its producer is migrated before an event has had its turn', 'version 0.12', { origin: unknownPast, hasUndecidedFirst: true }],
+    ['the same, but the first events are a day old', 'waits', { origin: unknownPast, hasUndecidedFirst: true, firstCreatedAt: ago(day), handlesSome: true }],
     ['it has missed the beginning of a migrated producer', 'waits', { handlesUnnamed: true }],
   ],
   'a message without an origin': [
