@@ -43,7 +43,7 @@ export const awaitsFirstEvent = (topic: string): WaitWords => ({
 export const joinedLate = (topic: string, consumer: string | undefined): WaitWords => ({
   sentence: `The topic ${topic} waits for a backfill or for the option startAt, because the consumer has joined late, and would begin in the middle of its keys.`,
   action: [
-    `Run ${inlineCommand(undefined, 'backfill', { topic, consumer })}, and add --query unless the outbox has an event for every change since the first row.`,
+    `Run ${inlineCommand(undefined, 'backfill', { topic, consumer, query: 'YOUR_QUERY' })}, with a query for the producer's rows. Leave out --query only if the outbox has an event for every change since the first row.`,
     "Only if you know that the consumer has missed nothing, deploy it with startAt: 'oldest' instead, and remove that option afterwards.",
     "That is the case if it lacks the topic's first event only because that event's type is not routed to it, or because an earlier test has published that event.",
     "If it needs no past, as a mailer does not, deploy it with startAt: 'now', which skips the events from before its first deployment.",
