@@ -1,19 +1,31 @@
-import type { SqlSession } from '../../contract/sql-client.ts'
-import { named } from '../../kit/wording.ts'
-import { namesOf } from '../../postgres/schema/names.ts'
-import { isEvent } from '../../postgres/schema/rows.sql.ts'
-import { readWholeHistory } from '../inspect/known-retentions.ts'
-import type { InboxRecord } from '../inspect/record.sql.ts'
-import { readRecord } from '../inspect/record.ts'
-import { withReading } from '../reading.ts'
-import { listSchemas } from '../schemas.ts'
-import { type Backfill, type BackfillReport, eachOutbox, type BackfillParts, refuse } from './backfill-options.ts'
-import { hasEffectsStatement, hasReceivedStatement, mayReadStatement, topicStateStatement } from './change-inbox.sql.ts'
+import type { SqlSession } from '../../../contract/sql-client.ts'
+import { named } from '../../../kit/wording.ts'
+import { namesOf } from '../../../postgres/schema/names.ts'
+import { isEvent } from '../../../postgres/schema/rows.sql.ts'
+import { sum } from '../../health/facts.ts'
+import { readWholeHistory } from '../../inspect/known-retentions.ts'
+import type { InboxRecord } from '../../inspect/record.sql.ts'
+import { readRecord } from '../../inspect/record.ts'
+import { withReading } from '../../reading.ts'
+import { listSchemas } from '../../schemas.ts'
+import type { BackfillReport } from '../backfill-options.ts'
+import { type Backfill, type BackfillParts, eachOutbox } from '../backfill-parts.ts'
+import { copiesOf } from '../read/copies.ts'
+import { fatesOf } from '../read/past.ts'
+import { checkHandlers } from '../read/query-rows.ts'
+import { withSnapshot } from '../read/snapshots.ts'
+import { refuse } from '../refuse.ts'
+import {
+  countErasedStatement,
+  firstRowStatement,
+  hasEffectsStatement,
+  hasReceivedStatement,
+  hasTopicStatement,
+  mayReadStatement,
+  topicStateStatement,
+} from './check-backfill.sql.ts'
 import { type KeptEvents, refuseTwins, requireAllOrigins, requireRecentEvents } from './check-producers.ts'
 import { compareWithLiveEvents } from './compare-query.ts'
-import { fatesOf } from './past.ts'
-import { checkHandlers, copiesOf, withSnapshot } from './read-copies.ts'
-import { countErasedStatement, firstRowStatement, hasTopicStatement } from './read-producer.sql.ts'
 import { withTrial } from './trial.ts'
 
 /** What the checks have learned about the backfill of one topic. */
@@ -66,8 +78,6 @@ export async function checkBackfill(parts: BackfillParts): Promise<BackfillPlan>
     receivedTopics: record.arrivals.filter(isEvent).map((each) => each.topic),
   }
 }
-
-export const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0)
 
 /** Counts and tries all that one outbox would contribute. Resolves with the number of its erased events. */
 function readAll(part: Backfill, counts: Map<string | null, number>): Promise<number> {

@@ -1,9 +1,11 @@
-import type { SqlSession } from '../../contract/sql-client.ts'
-import { named } from '../../kit/wording.ts'
-import { queryFacts } from '../inspect/event-facts.sql.ts'
-import { type Backfill, refuse } from './backfill-options.ts'
-import { columnsOf, sameKeys } from './read-copies.ts'
-import { type Copy, type LiveEvents, liveEventsStatement } from './read-producer.sql.ts'
+import type { SqlSession } from '../../../contract/sql-client.ts'
+import { named } from '../../../kit/wording.ts'
+import { queryFacts } from '../../inspect/event-facts.sql.ts'
+import type { Backfill } from '../backfill-parts.ts'
+import type { Copy } from '../read/copies.sql.ts'
+import { columnsOf, sameKeys } from '../read/query-rows.ts'
+import { refuse } from '../refuse.ts'
+import { type LiveEvents, liveEventsStatement } from './compare-query.sql.ts'
 
 /** With fewer live keys, a query can rightly have none of them, because their rows may have been deleted. */
 const enoughLiveKeys = 20

@@ -1,6 +1,6 @@
-import type { Statement } from '../../contract/sql-client.ts'
-import { type Names, quoteBody } from '../../postgres/schema/names.ts'
-import { repeatSetting } from '../../write/repeats.sql.ts'
+import type { Statement } from '../../../contract/sql-client.ts'
+import { type Names, quoteBody } from '../../../postgres/schema/names.ts'
+import { repeatSetting } from '../../../write/repeats.sql.ts'
 
 export const beforeTriedReset: Statement = { text: 'savepoint inorder_reset', values: [] }
 export const undoTriedReset: Statement = { text: 'rollback to savepoint inorder_reset', values: [] }

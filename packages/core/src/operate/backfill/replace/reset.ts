@@ -1,9 +1,11 @@
-import type { SqlSession } from '../../contract/sql-client.ts'
-import { reasonOf } from '../../kit/reason-of.ts'
-import { named } from '../../kit/wording.ts'
-import { repeatSetting } from '../../write/repeats.sql.ts'
-import { queryFacts } from '../inspect/event-facts.sql.ts'
-import { type Backfill, type BackfillReport, refusalIn, refuse } from './backfill-options.ts'
+import type { SqlSession } from '../../../contract/sql-client.ts'
+import { reasonOf } from '../../../kit/reason-of.ts'
+import { named } from '../../../kit/wording.ts'
+import { repeatSetting } from '../../../write/repeats.sql.ts'
+import { queryFacts } from '../../inspect/event-facts.sql.ts'
+import type { BackfillReport } from '../backfill-options.ts'
+import type { Backfill } from '../backfill-parts.ts'
+import { refusalIn, refuse } from '../refuse.ts'
 import {
   beforeResetStatement,
   beforeTriedReset,

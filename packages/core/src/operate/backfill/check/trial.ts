@@ -1,9 +1,10 @@
-import type { TriedCopy } from '../../consumer/handle/copies.ts'
-import { noop, sleep } from '../../kit/waits.ts'
-import { notifyStatement } from '../../postgres/connection/wake.sql.ts'
-import { withSession } from '../session.ts'
-import { type Backfill, refuse } from './backfill-options.ts'
-import type { Copy } from './read-producer.sql.ts'
+import type { TriedCopy } from '../../../consumer/handle/copies.ts'
+import { noop, sleep } from '../../../kit/waits.ts'
+import { notifyStatement } from '../../../postgres/connection/wake.sql.ts'
+import { withSession } from '../../session.ts'
+import type { Backfill } from '../backfill-parts.ts'
+import type { Copy } from '../read/copies.sql.ts'
+import { refuse } from '../refuse.ts'
 import { answersStatement, endTrialStatements, offerTrialStatement } from './trial.sql.ts'
 
 /** At most this many pages wait for the replicas, and each wait lasts at most this long. */

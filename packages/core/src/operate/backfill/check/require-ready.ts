@@ -1,24 +1,25 @@
-import { OutboxError } from '../../contract/errors.ts'
-import { sleep } from '../../kit/waits.ts'
-import { citusStateStatement, readCitusState } from '../../postgres/migrations/citus-state.sql.ts'
+import { OutboxError } from '../../../contract/errors.ts'
+import { sleep } from '../../../kit/waits.ts'
+import { citusStateStatement, readCitusState } from '../../../postgres/migrations/citus-state.sql.ts'
 import {
   type Access,
   grantSql,
   obstaclesStatement,
   type Privilege,
   readObstacles,
-} from '../../relay/start/schema-access.sql.ts'
-import { readFacts } from '../inspect/event-facts.sql.ts'
-import { listRelaysStatement, type RelayFacts } from '../inspect/list-relays.sql.ts'
-import { withReading } from '../reading.ts'
-import { requireMigratedInbox } from '../repair/require-repairable.ts'
-import { listSchemas } from '../schemas.ts'
-import type { OperatorParts } from '../session.ts'
-import { askEnd } from '../verify/read-ends.ts'
-import { lastUsedIdStatement } from '../verify/unlisted.sql.ts'
-import { startProof } from '../verify/verify.ts'
-import { type Backfill, refuse } from './backfill-options.ts'
-import { writersStatement } from './read-producer.sql.ts'
+} from '../../../relay/start/schema-access.sql.ts'
+import { readFacts } from '../../inspect/event-facts.sql.ts'
+import { listRelaysStatement, type RelayFacts } from '../../inspect/list-relays.sql.ts'
+import { withReading } from '../../reading.ts'
+import { requireMigratedInbox } from '../../repair/require-repairable.ts'
+import { listSchemas } from '../../schemas.ts'
+import type { OperatorParts } from '../../session.ts'
+import { askEnd } from '../../verify/read-ends.ts'
+import { lastUsedIdStatement } from '../../verify/unlisted.sql.ts'
+import { startProof } from '../../verify/verify.ts'
+import type { Backfill } from '../backfill-parts.ts'
+import { writersStatement } from '../read/snapshots.sql.ts'
+import { refuse } from '../refuse.ts'
 
 const needs = (privileges: readonly Privilege[], ...tables: readonly string[]): Access<string>[] =>
   tables.map((table) => ({ table, privileges }))

@@ -1,10 +1,10 @@
-import type { SqlSession } from '../../contract/sql-client.ts'
-import { queryFacts } from '../inspect/event-facts.sql.ts'
-import { askEnd } from '../verify/read-ends.ts'
-import type { Backfill } from './backfill-options.ts'
+import type { SqlSession } from '../../../contract/sql-client.ts'
+import { queryFacts } from '../../inspect/event-facts.sql.ts'
+import { askEnd } from '../../verify/read-ends.ts'
+import type { Backfill } from '../backfill-parts.ts'
+import { type Copy, openNewestEventsStatement } from './copies.sql.ts'
+import { pagesOf } from './copies.ts'
 import { fatesStatement, pastStatement } from './past.sql.ts'
-import { pagesOf } from './read-copies.ts'
-import { type Copy, openNewestEventsStatement } from './read-producer.sql.ts'
 
 /** What an inbox knows about the effects of a topic. `pastStatement` explains both. */
 export interface Past {

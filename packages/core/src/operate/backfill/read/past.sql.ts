@@ -1,10 +1,10 @@
-import type { Statement } from '../../contract/sql-client.ts'
-import { backfillHeader } from '../../postgres/schema/backfill-marks.sql.ts'
-import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
-import { unnamedOrigin } from '../../postgres/schema/origin.sql.ts'
-import { isErasedSql, isSkippedSql, mayBeDuplicateSql } from '../../postgres/schema/rows.sql.ts'
-import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
-import { type Copy, listsOf } from './read-producer.sql.ts'
+import type { Statement } from '../../../contract/sql-client.ts'
+import { backfillHeader } from '../../../postgres/schema/backfill-marks.sql.ts'
+import { type Names, quoteLiteral } from '../../../postgres/schema/names.ts'
+import { unnamedOrigin } from '../../../postgres/schema/origin.sql.ts'
+import { isErasedSql, isSkippedSql, mayBeDuplicateSql } from '../../../postgres/schema/rows.sql.ts'
+import { secondIdSql } from '../../../postgres/schema/schemas.sql.ts'
+import { type Copy, listsOf } from './copies.sql.ts'
 
 /**
  * A copy that waits still knows whether its event had taken effect before the last backfill. The option `startAt` says that another program

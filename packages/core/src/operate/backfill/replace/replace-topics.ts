@@ -1,35 +1,27 @@
-import { useIndexesStatement } from '../../consumer/receive/late/place-late-events.sql.ts'
+import type { SqlSession } from '../../../contract/sql-client.ts'
+import { notifyStatement } from '../../../postgres/connection/wake.sql.ts'
+import { lockStoresStatement, tryRewriteStatement } from '../../../postgres/schema/advisory-locks.sql.ts'
+import { type AuditEntry, recordStatement } from '../../actions/audit.sql.ts'
+import { queryFacts } from '../../inspect/event-facts.sql.ts'
+import type { BackfillReport } from '../backfill-options.ts'
+import { type Backfill, type BackfillParts, eachOutbox } from '../backfill-parts.ts'
+import { requireEvents, requireReset } from '../check/check-backfill.ts'
+import { requireAllOrigins } from '../check/check-producers.ts'
+import { copiesOf } from '../read/copies.ts'
+import { type Past, readPast, repeatsIn } from '../read/past.ts'
+import { type Cut, cutStatement } from '../read/snapshots.sql.ts'
+import { withSnapshot } from '../read/snapshots.ts'
+import { refuse } from '../refuse.ts'
+import { allowSilenceStatement } from '../transaction.sql.ts'
 import {
-  type ReceivedEvent,
-  readStored,
-  storeEventsStatement,
-} from '../../consumer/receive/store-and-drop-duplicates.sql.ts'
-import type { SqlSession } from '../../contract/sql-client.ts'
-import { notifyStatement } from '../../postgres/connection/wake.sql.ts'
-import { backfillHeader, newQueryIdStart } from '../../postgres/schema/backfill-marks.sql.ts'
-import { lockStoresStatement, tryRewriteStatement } from '../../postgres/schema/advisory-locks.sql.ts'
-import { type AuditEntry, recordStatement } from '../actions/audit.sql.ts'
-import { queryFacts } from '../inspect/event-facts.sql.ts'
-import { type Backfill, type BackfillReport, eachOutbox, type BackfillParts, refuse } from './backfill-options.ts'
-import {
-  allowSilenceStatement,
   countChangeStatement,
-  doubledKeyStatement,
   forgetStatements,
-  hasRemovedStatement,
   lockEventsStatement,
-  mergeKeysStatement,
   recordBackfillStatement,
   recordCutStatement,
-  storeRowsStatement,
-  storeUnknownStatement,
-} from './change-inbox.sql.ts'
-import { requireEvents, requireReset } from './check-backfill.ts'
-import { requireAllOrigins } from './check-producers.ts'
-import { type Past, readPast, repeatsIn } from './past.ts'
-import { copiesOf, withSnapshot } from './read-copies.ts'
-import { type Copy, type Cut, cutStatement } from './read-producer.sql.ts'
+} from './replace-topics.sql.ts'
 import { runReset, tryReset } from './reset.ts'
+import { joinOutboxes, marked, queryStore, retainedStore } from './store-copies.ts'
 
 export interface Replacement extends Pick<BackfillReport, 'topics' | 'otherTopics'> {
   readonly total: number
@@ -107,50 +99,4 @@ export async function replaceTopics(
   // The reset comes last, so that readers keep the old rows during the copy.
   if (ownReset !== undefined) await runReset(tx, ownReset)
   return sums
-}
-
-function marked(copy: Copy, isRepeat: boolean): Copy {
-  const headers = { ...(JSON.parse(copy.headers) as object), [backfillHeader]: isRepeat ? 'again' : 'first' }
-  return { ...copy, headers: JSON.stringify(headers) }
-}
-
-/** A key that has moved has events in two outboxes. A row that is just moving is in two databases. */
-async function joinOutboxes(tx: SqlSession, { inbox, topic, query }: Backfill, afterId: string): Promise<void> {
-  const statementOf = query === undefined ? mergeKeysStatement : doubledKeyStatement
-  const [row] = (await tx.run(statementOf(inbox.names, topic, afterId))).rows
-  if (query !== undefined && row !== undefined)
-    refuse(
-      `The queries of two outboxes return the key ${String(row[0])} with the same type, so its row could count twice.`,
-      'If that row is moving between shards, wait until it has arrived. Otherwise let each query return only the rows of its own outbox.',
-    )
-}
-
-/** Stores a page, and resolves with the number of its copies. */
-type StorePage = (copies: readonly Copy[]) => Promise<number>
-
-/**
- * The receiver's statement leaves out what operators have discarded or erased in the inbox, and renames an event whose id is taken. Its
- * lookups make a copy 60 % slower, so a plain insert stores the pages that need neither.
- */
-async function retainedStore(tx: SqlSession, { inbox, topic, origin }: Backfill): Promise<StorePage> {
-  const statementOf = storeEventsStatement(inbox.names)
-  await tx.run(useIndexesStatement)
-  const hasRemoved = (await tx.run(hasRemovedStatement(inbox.names, topic))).rows[0]?.[0] === 't'
-  return async (copies) => {
-    if (!hasRemoved && (await tx.run(storeUnknownStatement(inbox.names, topic, origin, copies))).affected > 0)
-      return copies.length
-    const events = copies.map((copy) => ({ ...copy, origin, cameBy: 'backfill' }) as ReceivedEvent)
-    const { added } = readStored((await tx.run(statementOf(events))).rows)
-    await tx.run(allowSilenceStatement(inbox.statementTimeoutMs))
-    return added
-  }
-}
-
-function queryStore(tx: SqlSession, { inbox, topic, origin }: Backfill, createdAt: string): StorePage {
-  const page = { topic, origin, createdAt, idStart: newQueryIdStart(), before: 0 }
-  return async (copies) => {
-    await tx.run(storeRowsStatement(inbox.names, page, copies))
-    page.before += copies.length
-    return copies.length
-  }
 }

@@ -1,6 +1,6 @@
-import type { Statement } from '../../contract/sql-client.ts'
-import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
-import { isEventSql, trialType, unreadableTopic } from '../../postgres/schema/rows.sql.ts'
+import type { Statement } from '../../../contract/sql-client.ts'
+import { type Names, quoteLiteral } from '../../../postgres/schema/names.ts'
+import { isEventSql, trialType, unreadableTopic } from '../../../postgres/schema/rows.sql.ts'
 
 /** Stores a trial row with the copies $1, and answers with its id. Locks: the new row. */
 export function offerTrialStatement(names: Names, copies: string): Statement {
