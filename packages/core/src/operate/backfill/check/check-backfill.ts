@@ -13,7 +13,7 @@ import { type Backfill, type BackfillParts, eachOutbox } from '../backfill-parts
 import { copiesOf } from '../read/copies.ts'
 import { fatesOf } from '../read/past.ts'
 import { checkHandlers } from '../read/query-rows.ts'
-import { withSnapshot } from '../read/snapshots.ts'
+import { onNewSnapshots } from '../read/snapshots.ts'
 import { refuse } from '../refuse.ts'
 import {
   countErasedStatement,
@@ -82,7 +82,8 @@ export async function checkBackfill(parts: BackfillParts): Promise<BackfillPlan>
 /** Counts and tries all that one outbox would contribute. Resolves with the number of its erased events. */
 function readAll(part: Backfill, counts: Map<string | null, number>): Promise<number> {
   const { outbox, query, hasDefinitions } = part
-  return withSnapshot(part, async (snapshot) => {
+  const onSnapshot = onNewSnapshots()
+  return onSnapshot(part, async (snapshot) => {
     const comparison = query === undefined ? undefined : await compareWithLiveEvents(snapshot, part, query)
     await withTrial(part, async (tryPage) => {
       for await (const page of copiesOf(snapshot, part)) {

@@ -44,16 +44,17 @@ export interface Copy {
   readonly outboxId?: string
 }
 
-export const listsOf = (copies: readonly Copy[], properties: readonly (keyof Copy)[]): unknown[][] =>
+export const listsOf = <T>(copies: readonly T[], properties: readonly (keyof T)[]): unknown[][] =>
   properties.map((property) => copies.map((copy) => copy[property] ?? null))
 
-const eventColumns = `to_json(e.created_at) #>> '{}' created_at, e.event_id, e.id`
+/** Opens the cursor that `fetchStatement` reads. */
+export const declareSql = (rows: string): string => `declare inorder_backfill no scroll cursor for ${rows}`
 
 /** A fetch can only count rows. So the cursor has one empty row behind a copy for each 2,000 bytes of it. */
 function declare(rows: string): Statement {
-  const text = `declare inorder_backfill no scroll cursor for select part, copy.* from (${rows} offset 0) listed
+  const text = declareSql(`select part, copy.* from (${rows} offset 0) listed
 cross join lateral generate_series(0, (coalesce(octet_length(payload), 0) + coalesce(octet_length(headers), 0)) / 2000) part
-left join lateral (select listed.*) copy on part = 0`
+left join lateral (select listed.*) copy on part = 0`)
   return { text, values: [] }
 }
 
@@ -62,24 +63,20 @@ left join lateral (select listed.*) copy on part = 0`
  *
  * A delayed event stands where it became due. `created_at` is the start of a transaction, so it does not rise with the ids of a key.
  */
-export function openStatement(names: Names, source: CopiedSource, hasHeaders = false): Statement {
+export function openStatement(names: Names, source: CopiedSource, columns: readonly string[]): Statement {
   if (source.query !== undefined)
     return declare(`select query.key::text "key", query.type::text "type", to_json(query.payload)::text payload, 'application/json' content_type,
-  ${hasHeaders ? headersSql : 'null'}::text headers from ${asTableSql(source.query)}`)
-  return declare(`select e.key, e.type, e.payload, e.content_type, e.headers::text, ${eventColumns} from (
+  ${columns.includes('headers') ? headersSql : 'null'}::text headers from ${asTableSql(source.query)}`)
+  return declare(`select e.key, e.type, e.payload, e.content_type, e.headers::text, to_json(e.created_at) #>> '{}' created_at, e.event_id, e.id from (
   select id, case when ${isDelayed} then ready_at else max(created_at) filter (where not (${isDelayed})) over (partition by key order by id) end place
   from ${retainedSql(names, source)} and (${isErasedSql}) is not true order by place, id) listed
 cross join lateral (select * from ${names.table('events')} where id = listed.id offset 0) e`)
 }
 
-/** Opens a cursor over the newest event that the outbox has of each key and type, without its content. */
-export function openNewestEventsStatement(names: Names, topic: string): Statement {
-  return declare(`select distinct on (key, type) key, type, '' payload, '' content_type, '{}' headers, ${eventColumns}
-from ${retainedSql(names, { topic, query: undefined, since: undefined })} order by key, type, id desc`)
-}
+export const rowsOfAPage = 2000
 
 /** Reads at most 4 MB, and the rest of one copy. */
-export const fetchStatement: Statement = { text: 'fetch 2000 from inorder_backfill', values: [] }
+export const fetchStatement: Statement = { text: `fetch ${String(rowsOfAPage)} from inorder_backfill`, values: [] }
 export const closeStatement: Statement = { text: 'close inorder_backfill', values: [] }
 
 export function readCopies(topic: string, rows: readonly Row[]): Copy[] {

@@ -1,4 +1,4 @@
-import type { SqlSession, Statement } from '../../../contract/sql-client.ts'
+import type { Row, SqlSession, Statement } from '../../../contract/sql-client.ts'
 import { noop } from '../../../kit/waits.ts'
 import { expiredSentence } from '../../inspect/expired.ts'
 import { hasWholePast } from '../../inspect/origins.ts'
@@ -9,13 +9,12 @@ import { closeStatement, type Copy, fetchStatement, openStatement, readCopies } 
 import { checkHandlers, checkRow, columnsOf, explainingQuery } from './query-rows.ts'
 
 /** Reads the pages of a cursor. The producer reads the next page while the caller works on the last one. */
-export async function* pagesOf(snapshot: SqlSession, topic: string, open: Statement): AsyncGenerator<Copy[]> {
+export async function* pagesOf(snapshot: SqlSession, open: Statement): AsyncGenerator<readonly Row[]> {
   await snapshot.run(open)
   for (let { rows } = await snapshot.run(fetchStatement); rows.length > 0;) {
     const next = snapshot.run(fetchStatement)
     next.catch(noop)
-    const copies = readCopies(topic, rows)
-    if (copies.length > 0) yield copies
+    yield rows
     rows = (await next).rows
   }
   await snapshot.run(closeStatement)
@@ -24,17 +23,16 @@ export async function* pagesOf(snapshot: SqlSession, topic: string, open: Statem
 /** Reads what a backfill copies from one outbox. The check and the copy both read through here, so the copy is checked again. */
 export async function* copiesOf(snapshot: SqlSession, backfill: Backfill): AsyncGenerator<Copy[]> {
   const { outbox, topic, query, since } = backfill
-  if (query === undefined) {
-    if (since === undefined) await requireWholePast(snapshot, backfill)
-    yield* pagesOf(snapshot, topic, openStatement(outbox.names, backfill))
-    return
-  }
-  const session = explainingQuery(snapshot)
-  const hasHeaders = (await columnsOf(snapshot, query)).includes('headers')
-  for await (const page of pagesOf(session, topic, openStatement(outbox.names, backfill, hasHeaders))) {
-    for (const copy of page) checkRow(copy)
-    checkHandlers(backfill, [...new Set(page.map(({ type }) => type))])
-    yield page
+  if (query === undefined && since === undefined) await requireWholePast(snapshot, backfill)
+  const session = query === undefined ? snapshot : explainingQuery(snapshot)
+  const columns = query === undefined ? [] : await columnsOf(snapshot, query)
+  for await (const rows of pagesOf(session, openStatement(outbox.names, backfill, columns))) {
+    const page = readCopies(topic, rows)
+    if (query !== undefined) {
+      for (const copy of page) checkRow(copy)
+      checkHandlers(backfill, [...new Set(page.map(({ type }) => type))])
+    }
+    if (page.length > 0) yield page
   }
 }
 

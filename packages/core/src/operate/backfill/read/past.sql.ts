@@ -1,46 +1,89 @@
-import type { Statement } from '../../../contract/sql-client.ts'
+import type { Row, Statement } from '../../../contract/sql-client.ts'
 import { backfillHeader } from '../../../postgres/schema/backfill-marks.sql.ts'
 import { type Names, quoteLiteral } from '../../../postgres/schema/names.ts'
 import { unnamedOrigin } from '../../../postgres/schema/origin.sql.ts'
 import { isErasedSql, isSkippedSql, mayBeDuplicateSql } from '../../../postgres/schema/rows.sql.ts'
 import { secondIdSql } from '../../../postgres/schema/schemas.sql.ts'
-import { type Copy, listsOf } from './copies.sql.ts'
+import { type Copy, declareSql, listsOf } from './copies.sql.ts'
 
 /**
- * A copy that waits still knows whether its event had taken effect before the last backfill. The option `startAt` says that another program
- * has had the earlier messages, or that nobody wants their effects.
+ * Whether event `e` has taken effect, or may have. A copy that waits still knows whether its event had taken effect before the last
+ * backfill. The option `startAt` says that another program has had the earlier messages, or that nobody wants their effects.
  */
 const tookEffectSql = ({ quotedSchema }: Names): string =>
   `(e.status = 'published' and not ${isSkippedSql} or e.headers ->> '${backfillHeader}' = 'again' or e.${mayBeDuplicateSql} or e.came_by is null
     and e.offered_at < (select skips_before from ${quotedSchema}.starts s where s.topic = e.topic and s.origin = coalesce(e.origin, '${unnamedOrigin}'))) is true`
 
-/**
- * Has a row if an event of the topic $1 has ever taken effect. It has the time up to which the inbox may lack such an event, and the
- * keys and types of the events that still wait for their first effect. It may read the whole inbox. Locks: none.
- */
-export function pastStatement(names: Names, topic: string): Statement {
-  const ofTopic = (table: string): string => `from ${names.quotedSchema}.${table} e where topic = $1::text`
-  const text = `select jsonb_build_object('unknownUntil', greatest((select newest_created_at ${ofTopic('purged_topics')}),
-    (select max(cut_at) ${ofTopic('covered')}), (select min(created_at) - interval '1 microsecond' ${ofTopic('events')})),
-  'waiting', array(select distinct array[key, type] ${ofTopic('events')} and status <> 'published' and not (${tookEffectSql(names)})))
-where exists (select ${ofTopic('purged_topics')}) or exists (select ${ofTopic('events')} and ${tookEffectSql(names)})`
-  return { text, values: [topic] }
+/** What an inbox knows about the effects of a topic. */
+export interface Past {
+  /** The inbox may lack a handled event that was created up to this time. */
+  readonly unknownUntil: string
+  /** The events that still wait for their first effect. */
+  readonly waiting: readonly (readonly [key: string, type: string | null])[]
 }
 
 /**
- * Answers for each event of the outbox with `again`, `first`, or `removed` if an operator has discarded or erased it in the inbox. A
- * message has its time only in milliseconds. Parameters: $1 the topic, $2 `unknownUntil`, $3 to $6 lists. Indexes: the event ids. Locks: none.
+ * Reads `Past`, or no row if no event of the topic $1 has ever taken effect. `waiting` leaves out the rows behind the id $2.
+ * It may read the whole inbox. Locks: none.
  */
-export function fatesStatement(names: Names, topic: string, until: string, events: readonly Copy[]): Statement {
-  const fateAs = (
-    id: string,
-  ): string => `(select case when ${isErasedSql} then 'removed' when ${tookEffectSql(names)} then 'again' else 'first' end
-    from ${names.table('events')} e where e.event_id = given.${id} and e.topic = given.topic)`
+export function pastStatement(names: Names, topic: string, lastId: string | undefined): Statement {
+  const ofTopic = (table: string): string => `from ${names.quotedSchema}.${table} e where topic = $1::text`
+  const text = `select jsonb_build_object('unknownUntil', greatest((select newest_created_at ${ofTopic('purged_topics')}),
+    (select max(cut_at) ${ofTopic('covered')}), (select min(created_at) - interval '1 microsecond' ${ofTopic('events')})),
+  'waiting', array(select distinct array[key, type] ${ofTopic('events')} and status <> 'published' and (id > $2::bigint) is not true
+    and not (${tookEffectSql(names)})))
+where exists (select ${ofTopic('purged_topics')}) or exists (select ${ofTopic('events')} and ${tookEffectSql(names)})`
+  return { text, values: [topic, lastId ?? null] }
+}
+
+/**
+ * What has become of an event of the outbox in the inbox.
+ *
+ * again: it has taken effect, or may have.
+ * removed: an operator has discarded or erased it.
+ * pending: it waits for its handler.
+ * ended: it is a dead letter, or was skipped.
+ * absent: it has not arrived.
+ */
+export type CopyFate = 'again' | 'removed' | 'pending' | 'ended' | 'absent'
+
+export type FatedEvent = Pick<Copy, 'eventId' | 'key' | 'type' | 'createdAt'>
+
+/**
+ * Answers with the `CopyFate` of each event. A message has its time only in milliseconds.
+ *
+ * Parameters: $1 the topic, $2 `unknownUntil`, $3 to $6 lists. Indexes: the event ids. Locks: none.
+ */
+export function fatesStatement(names: Names, topic: string, until: string, events: readonly FatedEvent[]): Statement {
+  const fate = `case when ${isErasedSql} then 'removed' when ${tookEffectSql(names)} then 'again' when e.status = 'pending' then 'pending' else 'ended' end`
+  const fateAs = (id: string): string =>
+    `(select ${fate} from ${names.table('events')} e where e.event_id = given.${id} and e.topic = given.topic)`
   const text = `select coalesce(${fateAs('event_id')}, ${fateAs('second_id')},
   (select 'removed' from ${names.table('processed_events')} p where consumer = ${quoteLiteral(names.schema)}
     and p.event_id = given.event_id and p.second_id = given.second_id is not false),
-  case when date_trunc('milliseconds', created_at) <= $2::timestamptz then 'again' else 'first' end)
+  case when date_trunc('milliseconds', created_at) <= $2::timestamptz then 'again' else 'absent' end)
 from (select *, ${secondIdSql} second_id from (select $1::text topic) named,
   unnest($3::uuid[], $4::text[], $5::text[], $6::timestamptz[]) with ordinality listed(event_id, key, type, created_at, position)) given order by position`
   return { text, values: [topic, until, ...listsOf(events, ['eventId', 'key', 'type', 'createdAt'])] }
 }
+
+export interface NewestEvent extends FatedEvent {
+  readonly createdAt: string
+  /** Whether it is a dead letter in the outbox, so that it is not on its way. */
+  readonly isDead: boolean
+}
+
+/** Opens a cursor over the newest event that the outbox has of each key and type. Every event without a key counts. It reads the whole outbox. */
+export function openNewestEventsStatement(names: Names, topic: string): Statement {
+  const group = 'key, type, case when key is null then id end'
+  const text =
+    declareSql(`select distinct on (${group}) key, type, to_json(created_at) #>> '{}', event_id, status in ('held', 'failed')
+from ${names.table('events')} where topic = ${quoteLiteral(topic)} and status <> 'scheduled' order by ${group}, id desc`)
+  return { text, values: [] }
+}
+
+export const readNewestEvents = (rows: readonly Row[]): NewestEvent[] =>
+  rows.map(
+    ([key, type, createdAt, eventId, isDead]) =>
+      ({ key, type, createdAt, eventId, isDead: isDead === 't' }) as NewestEvent,
+  )

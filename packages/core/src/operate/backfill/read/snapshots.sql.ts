@@ -7,6 +7,10 @@ export const readAllStatement: Statement = {
   values: [],
 }
 
+/** One snapshot can serve thousands of tenants, so it gives up the locks of each after reading. The snapshot itself stays. */
+export const beforeReadStatement: Statement = { text: 'savepoint inorder_read', values: [] }
+export const releaseLocksStatement: Statement = { text: 'rollback to savepoint inorder_read', values: [] }
+
 /**
  * Names a relation that this transaction has read, and that its snapshot does not cover, with its kind: a materialized view, a foreign
  * table, or a table whose file is newer. After a rewrite or a truncate, PostgreSQL shows such a table as empty. Reads `pg_locks`.

@@ -1,7 +1,6 @@
 import type { Statement } from '../../../contract/sql-client.ts'
 import { type Names, quoteLiteral } from '../../../postgres/schema/names.ts'
 import { isErasedSql } from '../../../postgres/schema/rows.sql.ts'
-import type { Cut } from '../read/snapshots.sql.ts'
 
 // No index has the topic of a handled event, so the statements about a whole topic may read the whole inbox.
 
@@ -12,34 +11,36 @@ export function lockEventsStatement(names: Names, topic: string): Statement {
 }
 
 /**
- * Makes the inbox forget a topic, apart from what operators have discarded or erased. An erased event stays as skipped, so that it keeps
- * its copy out and blocks no key. Two triggers take the deletions for discards and purges, so their traces are deleted too.
+ * Deletes the events of the topic $1, up to the id $2 if that is given, and counts those that were not handled. An erased event stays as
+ * skipped, so that it keeps its copy out and blocks no key. Locks: the rows.
  */
-export function forgetStatements(names: Names, topic: string): Statement[] {
-  const [schema, events] = [names.quotedSchema, names.table('events')]
-  const ofTopic = (text: string): Statement => ({ text, values: [topic] })
-  return [
-    ofTopic(`with deleted as (delete from ${events} e where topic = $1::text and (${isErasedSql}) is not true returning id),
+export function forgetEventsStatement(names: Names, topic: string, lastId: string | undefined): Statement {
+  const events = names.table('events')
+  const text = `with deleted as (delete from ${events} e
+  where topic = $1::text and (id > $2::bigint) is not true and (${isErasedSql}) is not true returning id, status),
 skipped as (update ${events} e set status = 'published', available_at = null, published_at = now(), failed_at = now()
-  where topic = $1::text and ${isErasedSql} and status <> 'published')
-delete from ${names.table('failures')} where event in (table deleted)`),
-    {
-      text: `delete from ${names.table('processed_events')} where consumer = ${quoteLiteral(names.schema)} and processed_at = now()`,
-      values: [],
-    },
-    ...['purged_topics', 'covered', 'backfills', 'origins'].map((table) =>
-      ofTopic(`delete from ${schema}.${table} where topic = $1::text`),
-    ),
-  ]
+  where topic = $1::text and ${isErasedSql} and status <> 'published'),
+deleted_failures as (delete from ${names.table('failures')} where event in (select id from deleted))
+select count(*) from deleted where status <> 'published'`
+  return { text, values: [topic, lastId ?? null] }
 }
 
-/** Stores the ranges of a cut for each of these origins, and answers with the highest row id of the inbox. Locks: the new rows. */
-export function recordCutStatement(names: Names, topic: string, origins: readonly string[], cut: Cut): Statement {
-  const text = `with recorded as (insert into ${names.quotedSchema}.covered (topic, origin, first_id, last_id, cut_at)
-  select $1::text, origin, lower(ids), upper(ids) - 1, $3::timestamptz from unnest($4::text[]) origin, unnest($2::text::int8multirange) ids)
-select coalesce((select id from ${names.table('events')} order by id desc limit 1), 0)`
-  return { text, values: [topic, cut.ids, cut.at, origins] }
+const deleteOfTopic = ({ quotedSchema }: Names, table: string, topic: string): Statement => ({
+  text: `delete from ${quotedSchema}.${table} where topic = $1::text`,
+  values: [topic],
+})
+
+/** Two triggers take the deletions of this transaction for discards and purges, so these statements delete their traces. */
+export function forgetTracesStatements(names: Names, topic: string): Statement[] {
+  const text = `delete from ${names.table('processed_events')} where consumer = ${quoteLiteral(names.schema)} and processed_at = now()`
+  return [{ text, values: [] }, deleteOfTopic(names, 'purged_topics', topic)]
 }
+
+/** Makes the inbox forget all else about a topic, apart from what operators have discarded. */
+export const forgetRecordStatements = (names: Names, topic: string): Statement[] => [
+  ...forgetTracesStatements(names, topic),
+  ...['covered', 'backfills', 'origins'].map((table) => deleteOfTopic(names, table, topic)),
+]
 
 export function recordBackfillStatement(
   { quotedSchema }: Names,

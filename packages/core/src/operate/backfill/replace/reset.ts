@@ -65,7 +65,11 @@ export async function runReset(tx: SqlSession, given: Reset): Promise<ReachedTab
 }
 
 /** Runs the reset and takes it back, so that a refusal comes before the copy. */
-export async function tryReset(tx: SqlSession, given: Reset, hasEffects: boolean): Promise<void> {
+export async function tryReset(
+  tx: SqlSession,
+  given: Reset,
+  { hasEffects }: { readonly hasEffects: boolean },
+): Promise<void> {
   await tx.run(beforeTriedReset)
   const tables = await runReset(tx, given)
   await tx.run(undoTriedReset)

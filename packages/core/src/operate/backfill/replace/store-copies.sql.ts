@@ -2,6 +2,15 @@ import type { Statement } from '../../../contract/sql-client.ts'
 import { type Names, quoteLiteral } from '../../../postgres/schema/names.ts'
 import { isErasedSql } from '../../../postgres/schema/rows.sql.ts'
 import { type Copy, listsOf } from '../read/copies.sql.ts'
+import type { Cut } from '../read/snapshots.sql.ts'
+
+/** Stores the ranges of a cut for each of these origins, and answers with the highest row id of the inbox. Locks: the new rows. */
+export function recordCutStatement(names: Names, topic: string, origins: readonly string[], cut: Cut): Statement {
+  const text = `with recorded as (insert into ${names.quotedSchema}.covered (topic, origin, first_id, last_id, cut_at)
+  select $1::text, origin, lower(ids), upper(ids) - 1, $3::timestamptz from unnest($4::text[]) origin, unnest($2::text::int8multirange) ids)
+select coalesce((select id from ${names.table('events')} order by id desc limit 1), 0)`
+  return { text, values: [topic, cut.ids, cut.at, origins] }
+}
 
 /** Finds a key for which two outboxes have returned a row of the same type. Parameters: $1 the topic, $2 the id before the copies. */
 export function doubledKeyStatement(names: Names, topic: string, afterId: string): Statement {
@@ -19,7 +28,7 @@ export function mergeKeysStatement(names: Names, topic: string, afterId: string)
   return { text, values: [topic, afterId] }
 }
 
-/** After `forgetStatements`, answers whether operators have discarded any event of the inbox, or have erased one of the topic $1. Locks: none. */
+/** After `forgetRecordStatements`, answers whether operators have discarded any event of the inbox, or have erased one of the topic $1. Locks: none. */
 export function hasRemovedStatement(names: Names, topic: string): Statement {
   const text = `select exists (select from ${names.table('processed_events')} where consumer = ${quoteLiteral(names.schema)})
   or exists (select from ${names.table('events')} e where topic = $1::text and ${isErasedSql})`

@@ -6,21 +6,53 @@ import {
 } from '../../../consumer/receive/store-and-drop-duplicates.sql.ts'
 import type { SqlSession } from '../../../contract/sql-client.ts'
 import { backfillHeader, newQueryIdStart } from '../../../postgres/schema/backfill-marks.sql.ts'
+import { queryFacts } from '../../inspect/event-facts.sql.ts'
 import type { Backfill } from '../backfill-parts.ts'
 import type { Copy } from '../read/copies.sql.ts'
+import { copiesOf } from '../read/copies.ts'
+import type { Repeats } from '../read/past.ts'
+import { type Cut, cutStatement } from '../read/snapshots.sql.ts'
 import { refuse } from '../refuse.ts'
 import { allowSilenceStatement } from '../transaction.sql.ts'
 import {
   doubledKeyStatement,
   hasRemovedStatement,
   mergeKeysStatement,
+  recordCutStatement,
   storeRowsStatement,
   storeUnknownStatement,
 } from './store-copies.sql.ts'
 
-export function marked(copy: Copy, isRepeat: boolean): Copy {
-  const headers = { ...(JSON.parse(copy.headers) as object), [backfillHeader]: isRepeat ? 'again' : 'first' }
-  return { ...copy, headers: JSON.stringify(headers) }
+interface StoreRequest {
+  /** No event of the outbox can appear up to this row id any more. */
+  readonly settledId: string
+  /** The origins whose messages the snapshot stands for. */
+  readonly origins: readonly string[]
+  readonly repeats: Repeats
+  readonly onPage: (copied: number, repeated: number) => void
+}
+
+/** Stores the cut and the copies that one snapshot has of a topic. Resolves with the highest row id that the inbox had before. */
+export async function storeCopies(
+  tx: SqlSession,
+  snapshot: SqlSession,
+  part: Backfill,
+  { settledId, origins, repeats, onPage }: StoreRequest,
+): Promise<string> {
+  const { inbox, outbox, topic, query } = part
+  const [cut] = (await queryFacts<Cut>(snapshot, cutStatement(outbox.names, topic, settledId))) as [Cut]
+  const afterId = (await tx.run(recordCutStatement(inbox.names, topic, origins, cut))).rows[0]?.[0] as string
+  const store = query === undefined ? await retainedStore(tx, part) : queryStore(tx, part, cut.at)
+  for await (const page of copiesOf(snapshot, part)) {
+    const again = await repeats.of(page)
+    const copied = await store(page.map((copy, at) => marked(copy, again[at] === true ? 'again' : 'first')))
+    onPage(copied, again.filter(Boolean).length)
+  }
+  return afterId
+}
+
+function marked(copy: Copy, mark: 'first' | 'again'): Copy {
+  return { ...copy, headers: JSON.stringify({ ...(JSON.parse(copy.headers) as object), [backfillHeader]: mark }) }
 }
 
 /** A key that has moved has events in two outboxes. A row that is just moving is in two databases. */
@@ -41,7 +73,7 @@ type StorePage = (copies: readonly Copy[]) => Promise<number>
  * The receiver's statement leaves out what operators have discarded or erased in the inbox, and renames an event whose id is taken. Its
  * lookups make a copy 60 % slower, so a plain insert stores the pages that need neither.
  */
-export async function retainedStore(tx: SqlSession, { inbox, topic, origin }: Backfill): Promise<StorePage> {
+async function retainedStore(tx: SqlSession, { inbox, topic, origin }: Backfill): Promise<StorePage> {
   const statementOf = storeEventsStatement(inbox.names)
   await tx.run(useIndexesStatement)
   const hasRemoved = (await tx.run(hasRemovedStatement(inbox.names, topic))).rows[0]?.[0] === 't'
@@ -55,7 +87,7 @@ export async function retainedStore(tx: SqlSession, { inbox, topic, origin }: Ba
   }
 }
 
-export function queryStore(tx: SqlSession, { inbox, topic, origin }: Backfill, createdAt: string): StorePage {
+function queryStore(tx: SqlSession, { inbox, topic, origin }: Backfill, createdAt: string): StorePage {
   const page = { topic, origin, createdAt, idStart: newQueryIdStart(), before: 0 }
   return async (copies) => {
     await tx.run(storeRowsStatement(inbox.names, page, copies))
