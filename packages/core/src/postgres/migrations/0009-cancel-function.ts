@@ -2,7 +2,7 @@ import { type Names, quoteBody, quoteLiteral } from '../schema/names.ts'
 import { giveToOwnerOfEventsSql } from './migration.ts'
 
 /**
- * Creates or repairs the function that deletes a scheduled event. It is a part of the step `0009-commit-order`.
+ * Creates or repairs the function that deletes a scheduled event. It is a part of the step `0009-commit-order`, and a later step adds statements.
  *
  * Index: the one on `event_id`. Locks: the row, which a relay then leaves scheduled until the transaction has ended.
  *
@@ -10,7 +10,7 @@ import { giveToOwnerOfEventsSql } from './migration.ts'
  * - It has the rights of the table's owner, because a writer may not delete events. So it checks itself that the role of the session may
  *   write events, and no writer needs a new grant. `current_user` cannot serve for that, because it is the function's owner here.
  */
-export function cancelFunctionSql(names: Names): readonly string[] {
+export function cancelFunctionSql(names: Names, beforeDelete = ''): readonly string[] {
   const events = names.table('events')
   return [
     `create or replace function ${names.quotedSchema}.cancel(event_id uuid) returns boolean language plpgsql security definer
@@ -22,7 +22,7 @@ begin
     raise insufficient_privilege using
       message = format('The role %I may not cancel events. Grant it insert on %s, as for enqueue.', caller, ${quoteLiteral(events)});
   end if;
-  delete from ${events} e where e.event_id = $1 and (e.status = 'scheduled') is true;
+${beforeDelete}  delete from ${events} e where e.event_id = $1 and (e.status = 'scheduled') is true;
   return found;
 end
 `)}`,

@@ -1,6 +1,6 @@
 import type { Statement } from '../../../contract/sql-client.ts'
 import { type Names, quoteBody } from '../../../postgres/schema/names.ts'
-import { repeatSetting } from '../../../write/repeats.sql.ts'
+import { markRepeatSql, repeatSetting } from '../../../postgres/schema/repeats.sql.ts'
 
 export const beforeTriedReset: Statement = { text: 'savepoint inorder_reset', values: [] }
 export const undoTriedReset: Statement = { text: 'rollback to savepoint inorder_reset', values: [] }
@@ -9,7 +9,7 @@ const countsSql = 'jsonb_build_array(n_tup_del, n_tup_ins + n_tup_upd)'
 
 /** Reads the changes that this session has counted so far. From now on, a policy that would hide rows makes the reset fail instead. */
 export const beforeResetStatement: Statement = {
-  text: `select coalesce(jsonb_object_agg(relid, ${countsSql}), '{}'), set_config('row_security', 'off', true), set_config('${repeatSetting}', 'again', true)
+  text: `select coalesce(jsonb_object_agg(relid, ${countsSql}), '{}'), set_config('row_security', 'off', true), ${markRepeatSql}
 from pg_stat_xact_user_tables where ${countsSql} <> '[0, 0]'`,
   values: [],
 }
@@ -32,13 +32,19 @@ export interface ReachedTable {
   readonly trigger: string | null
 }
 
-/** Lists those tables. Parameters: $1 the schema of the inbox, $2 the answer of `beforeResetStatement`. Reads `pg_locks` and the catalog. */
+/**
+ * Lists those tables. Parameters: $1 the schema of the inbox, $2 the answer of `beforeResetStatement`. Reads `pg_locks` and the catalog.
+ *
+ * `enqueuing` has the functions that insert into an outbox without reading the setting, and the functions that name those. The function
+ * `enqueue` of a migrated outbox reads the setting. An inbox, which has the table `purged_topics`, does not count as an outbox.
+ */
 export function reachedTablesStatement({ schema }: Names, before: string): Statement {
   const hasRisen = (count: number): string =>
     `bool_or(${countsSql} -> ${String(count)} > coalesce($2::text::jsonb -> c.oid::text -> ${String(count)}, '0'))`
   const text = `with recursive unaware as (select oid, proname, lower(prosrc) body from pg_proc where oid >= 16384 and strpos(prosrc, '${repeatSetting}') = 0),
 enqueuing as (select oid, proname from unaware, regexp_matches(body, 'insert\\s+into\\s+"?([^\\s"]+)"?\\."?events\\M', 'g') found
-  where found[1] in (select lower(nspname) from pg_namespace n join pg_class on relnamespace = n.oid where relname = 'group_topics')
+  where found[1] in (select lower(nspname) from pg_namespace n join pg_class on relnamespace = n.oid
+    where relname in ('group_topics', 'purged_topics') group by nspname having bool_and(relname = 'group_topics'))
   union select u.oid, u.proname from unaware u join enqueuing e on strpos(u.body, lower(e.proname)) > 0)
 select to_jsonb(reached) from (
   select coalesce(pg_partition_root(c.oid), (select min(inhparent) from pg_inherits where inhrelid = c.oid), c.oid)::regclass::text "table",

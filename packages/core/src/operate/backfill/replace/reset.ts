@@ -1,7 +1,7 @@
 import type { SqlSession } from '../../../contract/sql-client.ts'
 import { reasonOf } from '../../../kit/reason-of.ts'
 import { named } from '../../../kit/wording.ts'
-import { repeatSetting } from '../../../write/repeats.sql.ts'
+import { repeatSetting } from '../../../postgres/schema/repeats.sql.ts'
 import { queryFacts } from '../../inspect/event-facts.sql.ts'
 import type { BackfillReport } from '../backfill-options.ts'
 import type { Backfill } from '../backfill-parts.ts'
