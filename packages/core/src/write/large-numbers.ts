@@ -4,9 +4,13 @@ import { pointerStep, type Problem } from '../contract/errors.ts'
 import { settled, type Pausable } from '../kit/without-pause.ts'
 import { type StandardSchema, validate, type Validation } from './standard-schema.ts'
 
+/** A number of JSON with 16 or more digits before its point. A text can look like that too, as in `"card: 4111111111111111"`. */
+const longNumber = /(?:^|[:,[])\s*-?\d{16}/
+
 /** Returns false if every whole number of a JSON text is exact. Such a text needs no reviver, which makes the parser nine times slower. */
 export function mayHaveLargeNumber(json: string): boolean {
-  return /(?<!["\d.])\d{16}/.test(json)
+  // The first test spares nearly all payloads the removal of their texts.
+  return longNumber.test(json) && longNumber.test(json.replaceAll(/\\./g, '').replaceAll(/"[^"]*"/g, ''))
 }
 
 /** Parses JSON. A whole number becomes a BigInt if a number would print other digits, so a number that JavaScript has written stays one. */

@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { z } from 'zod'
 import { defineEvents, readJson, type StandardSchema } from '../../src/index.ts'
 import { checkEvents, checkPlainEvents } from '../../src/write/check-events.ts'
+import { mayHaveLargeNumber } from '../../src/write/large-numbers.ts'
 
 /** A number rounds the first id. It prints the second id unchanged, although its value is another one. */
 const [rounded, printsUnchanged] = ['1533947986218845197', '1533947986218845200']
@@ -182,4 +183,18 @@ it('enqueue tells a handler that passes a large id on how to keep it', () => {
   expect(() => checkPlainEvents([{ topic: 'posts', key: null, payload }], limits)).toThrow(
     'JSON.rawJSON(String(value))',
   )
+})
+
+it('only a number takes the slow path, and no text with many digits does', () => {
+  const digits = '4111111111111111'
+  const text = fc.string({ unit: fc.constantFrom(digits, 'DE', '"', '\\', ':', ',', '[', ' ', '-', '\n') })
+  fc.assert(
+    fc.property(text, text, fc.constantFrom(0, 2), (name, value, indent) => {
+      const json = (last: number): string => JSON.stringify({ [name]: value, list: [value, last], value }, null, indent)
+      expect(mayHaveLargeNumber(json(0.4111111111111111))).toBe(false)
+      expect(mayHaveLargeNumber(json(-Number(digits)))).toBe(true)
+    }),
+    { seed: 1, examples: [['iban', 'DE89370400440532013000', 0]] },
+  )
+  expect(mayHaveLargeNumber(digits)).toBe(true)
 })
