@@ -85,7 +85,7 @@ describe('a backfill of several outboxes', () => {
     await us.pool.query(`create table invoices as ${rowsOf('u8')}`)
     const queries = ['--query', 'select * from orders', '--query', 'select * from invoices']
     const { code, stderr } = await backfill([eu, us], ...queries, '--query', rowsOf('x8'), ...reset)
-    expect([code, stderr, await effects()]).toEqual([2, expect.stringContaining('or one for each'), 'e1 u1'])
+    expect([code, stderr, await effects()]).toEqual([2, expect.stringContaining('one query for each outbox'), 'e1 u1'])
     expect(await backfill([eu, us], ...queries, ...reset)).toMatchObject({ code: 0 })
     await replica.drain()
     expect(await effects()).toBe('e8 u8')
