@@ -50,9 +50,10 @@ export function lockStoresStatement(names: Names): Statement {
   return { text, values: [] }
 }
 
-/** Waits for the lock `rewrite`. */
+/** Waits for the lock `rewrite`. The waits of this transaction end at the deadline of their statement, and not at the `lock_timeout` of the role. */
 export function awaitRewriteStatement(names: Names): Statement {
-  return { text: `select pg_advisory_xact_lock(${literalKeySql('rewrite', names)})`, values: [] }
+  const text = `select set_config('lock_timeout', '0', true), pg_advisory_xact_lock(${literalKeySql('rewrite', names)})`
+  return { text, values: [] }
 }
 
 /** Answers whether this transaction has got the lock `rewrite`. Its commit will wait for the disk, whatever the role's default is. */

@@ -97,6 +97,7 @@ const cases: Readonly<Record<string, readonly Case[]>> = {
     ['the consumer has missed nothing', 'first event', { startAt: startNow, hasFirst: true }],
     ['the consumer continues a group', 'startAt', { startAt: startNow, beganAtOldest: false }],
     ['a further topic begins with its deployment', 'startAt, from 10 minutes ago', { ...furtherTopic, startAt: startNow }],
+    ['the deployment before a further topic still ran when the topic arrived', 'startAt, from 10 minutes ago', { deployments: [deployed(day, { ...withoutHandler, until: ago(5) }), deployed(10)], startAt: startNow, firstArrivedAt: ago(9) }],
     ['the events have waited for their handler', 'startAt, from 1440 minutes ago', { ...furtherTopic, startAt: startNow, firstArrivedAt: ago(20) }],
     ['it is gone, but has decided another origin', 'startAt, from 5 minutes ago', { chosen: { waits: false, reason: 'startAt', skipsBefore: ago(5) } }],
   ],

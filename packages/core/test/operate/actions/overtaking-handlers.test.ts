@@ -1,5 +1,6 @@
 import pg from 'pg'
 import { expect, it, onTestFinished } from 'vitest'
+import { createOutbox, fromPg } from '../../../src/index.ts'
 import { consumerFixture, effect, labelOf, message } from '../../support/consumer-fixture.ts'
 
 const patient = { handlerTimeoutMs: 30_000 }
@@ -54,4 +55,28 @@ it('the requeue of a group leaves out a failed event while the handler of a late
   const { requeued } = await recovered
   await replica.drain()
   expect([await fixture.effects(), requeued]).toEqual([['a2'], 0])
+})
+
+it("a replay waits for a running handler although the operator's role has a short lock_timeout", async () => {
+  await using fixture = await consumerFixture()
+  const hasty = new pg.Pool({ connectionString: fixture.url, options: '-c lock_timeout=1' })
+  onTestFinished(() => hasty.end())
+  const [running, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+  const orders: typeof effect = async (event, context) => {
+    if (labelOf(event) === 'a2') {
+      running.resolve()
+      await mayEnd.promise
+    }
+    await effect(event, context)
+  }
+  const replica = await fixture.started({ ...patient, handlers: { orders } })
+  await replica.store([message('a1'), message('a2')])
+  await running.promise
+  const operator = createOutbox({ client: fromPg(hasty), schema: 'inbox_billing' }).operator({ actor: 'jane' })
+  const replayed = operator.replay({ topic: 'orders', key: 'a' }).catch((error: unknown) => error)
+  const waits = `select from pg_stat_activity where datname = current_database() and wait_event = 'transactionid'
+    and query_start < clock_timestamp() - interval '100 ms'`
+  await Promise.race([replayed, expect.poll(async () => (await fixture.pool.query(waits)).rowCount).toBe(1)])
+  mayEnd.resolve()
+  expect(await replayed).toMatchObject({ finished: true })
 })
