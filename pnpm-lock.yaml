@@ -490,6 +490,9 @@ importers:
       pg-transactional-outbox:
         specifier: 'catalog:'
         version: 0.5.7
+      zod:
+        specifier: 'catalog:'
+        version: 4.7.4
     devDependencies:
       '@types/pg':
         specifier: 'catalog:'
@@ -7928,9 +7931,6 @@ packages:
   zeptomatch@2.1.0:
     resolution: {integrity: sha512-KiGErG2J0G82LSpniV0CtIzjlJ10E04j02VOudJsPyPwNZgGnRKQy7I1R7GMyg/QswnE4l7ohSGrQbQbjXPPDA==}
 
-  zod@4.6.7:
-    resolution: {integrity: sha512-g8W2D2kU6a8untc053fX1uVBKzM7yqAxW/3zwk83+6RyF2+SKOuV+c0wBDhUwzV1PaGapmZH+rmcUzPf+3CGwg==}
-
   zod@4.7.4:
     resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
 
@@ -12055,7 +12055,7 @@ snapshots:
       package-manager-detector: 1.9.0
       parse-standard-args: 0.7.0
       tinyexec: 1.4.0
-      zod: 4.6.7
+      zod: 4.7.4
 
   forwarded-parse@2.2.0: {}
 
@@ -14672,8 +14672,6 @@ snapshots:
     dependencies:
       grammex: 3.1.13
       graphmatch: 1.1.1
-
-  zod@4.6.7: {}
 
   zod@4.7.4: {}
 

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { fromPg } from '@inorder/core'
+import { defineEvents, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { until } from '@inorder/harness'
 import pg from 'pg'
+import { z } from 'zod'
 import { openProcess } from './ask-process.ts'
 import type { Copied, Copy } from './backfill/copy-process.ts'
 import type { Benchmark } from './benchmark.ts'
@@ -13,10 +14,14 @@ import { type BenchmarkServer, openClient, startBenchmarkServer } from './server
 import { median, medianRatio } from './statistics.ts'
 
 const ways = ['plain loop', 'backfill from a query', 'backfill from the outbox'] as const
+const events = defineEvents(
+  { opened: { schema: z.object({ id: z.int(), owner: z.string(), balance: z.int() }), key: ({ id }) => id } },
+  { topic: 'orders' },
+)
 
 export const backfill: Benchmark = {
   name: 'backfill',
-  about: 'the copy of a backfill, beside a plain loop that inserts the same rows',
+  about: 'the check and the copy of a backfill, beside a plain loop that inserts the same rows',
   async run({ rows: most = 1_000_000, repetitions, say }) {
     await using server = await startBenchmarkServer()
     const results = []
@@ -28,7 +33,7 @@ export const backfill: Benchmark = {
           runs[index]?.push(await copy(server, { way, shopUrl }))
           say(`${rounded(rows)} rows, ${way}: ${JSON.stringify(runs[index]?.at(-1))}`)
         }
-      const seconds = runs.map((each) => each.map((run) => run.seconds))
+      const seconds = runs.map((each) => each.map((run) => run.copy.seconds))
       for (const [index, way] of ways.entries())
         results.push({
           way,
@@ -36,12 +41,17 @@ export const backfill: Benchmark = {
           isWhole: runs[index]?.every(({ copied }) => copied === rows) === true,
           seconds: median(seconds[index] ?? []),
           ratio: medianRatio(seconds[index] ?? [], seconds[0] ?? []),
-          heapMb: median(runs[index]?.map(({ heapBytes }) => heapBytes / 1e6) ?? []),
+          heapMb: median(runs[index]?.map((run) => run.copy.heapBytes / 1e6) ?? []),
+          checkSeconds: median(runs[index]?.map(({ check }) => check.seconds) ?? []),
+          checkHeapMb: median(runs[index]?.map(({ check }) => check.heapBytes / 1e6) ?? []),
         })
       await server.drop(shopUrl)
     }
     const ofQuery = results.filter(({ way }) => way === 'backfill from a query')
-    const growth = (ofQuery[1]?.heapMb ?? Number.NaN) / (ofQuery[0]?.heapMb ?? Number.NaN)
+    const growthOf = (name: string, heap: 'heapMb' | 'checkHeapMb'): Figure => {
+      const value = (ofQuery[1]?.[heap] ?? Number.NaN) / (ofQuery[0]?.[heap] ?? Number.NaN)
+      return { name, value, unit: '', target: { atMost: 1, tolerance: 0.1 } }
+    }
     return {
       tables: [
         {
@@ -49,12 +59,20 @@ export const backfill: Benchmark = {
           head: ['', 'seconds', 'times the plain loop', 'heap MB'],
           rows: results.map(({ name, seconds, ratio, heapMb }) => [name, ...[seconds, ratio, heapMb].map(rounded)]),
         },
+        {
+          title: 'The check before the copy',
+          head: ['', 'seconds', 'heap MB'],
+          rows: results
+            .filter(({ way }) => way !== 'plain loop')
+            .map(({ name, checkSeconds, checkHeapMb }) => [name, ...[checkSeconds, checkHeapMb].map(rounded)]),
+        },
       ],
       figures: [
         ...results
           .filter(({ way }) => way !== 'plain loop')
           .map(({ name, ratio }): Figure => ({ name, value: ratio, unit: '', target: { atMost: 3, tolerance: 0 } })),
-        { name: 'heap with ten times the rows', value: growth, unit: '', target: { atMost: 1, tolerance: 0.1 } },
+        growthOf('heap with ten times the rows', 'heapMb'),
+        growthOf('heap of the check with ten times the rows', 'checkHeapMb'),
       ],
       environment: server.environment,
       broken: results.filter(({ isWhole }) => !isWhole).map(({ name }) => `${name}: rows are missing`),
@@ -87,6 +105,7 @@ async function copy(server: BenchmarkServer, given: Omit<Copy, 'ledgerUrl'>): Pr
       sources: [{ broker: 'none', name: 'orders' }],
       receive: ({ signal }) => once(signal, 'abort').then(() => undefined),
     },
+    events,
     handlers: { opened: () => undefined },
     leaseMs: 3000,
     onSignal: () => undefined,

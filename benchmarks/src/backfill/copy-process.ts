@@ -1,5 +1,5 @@
 import { fromPg } from '@inorder/core'
-import { backfillConsumer } from '@inorder/core/consumer'
+import { backfillConsumer, type BackfillProgress } from '@inorder/core/consumer'
 import { liveWithParent, tellParent } from '@inorder/harness'
 import pg from 'pg'
 
@@ -9,21 +9,39 @@ export interface Copy {
   readonly ledgerUrl: string
 }
 
+export interface Step {
+  seconds: number
+  /** The largest heap after a garbage collection. */
+  heapBytes: number
+}
+
 export interface Copied {
   readonly copied: number
-  readonly seconds: number
-  /** The largest heap after a garbage collection. */
-  readonly heapBytes: number
+  readonly check: Step
+  readonly copy: Step
 }
 
 const query = `select id as key, 'opened' as type, json_build_object('id', id, 'owner', owner, 'balance', balance) as payload from accounts`
 
-let [batches, heapBytes] = [0, 0]
+const steps = { check: { seconds: 0, heapBytes: 0 }, copy: { seconds: 0, heapBytes: 0 } }
+let [step, began, batches] = [steps.check, 0, 0]
+
+/** Ends the present step, and begins the copy. */
+function endStep(): void {
+  step.seconds = (performance.now() - began) / 1000
+  ;[step, began, batches] = [steps.copy, performance.now(), 0]
+}
+
+/** The check ends when the backfill has counted its events. The wait for writers, the locks and the commit belong to the copy. */
+function onProgress({ total }: BackfillProgress): void {
+  if (step === steps.check && total > 0) endStep()
+  sampleHeap()
+}
 
 function sampleHeap(): void {
   if (++batches % 10 !== 5) return
   globalThis.gc?.()
-  heapBytes = Math.max(heapBytes, process.memoryUsage().heapUsed)
+  step.heapBytes = Math.max(step.heapBytes, process.memoryUsage().heapUsed)
 }
 
 async function plainLoop(shop: pg.Pool, ledger: pg.Pool): Promise<number> {
@@ -44,14 +62,16 @@ async function plainLoop(shop: pg.Pool, ledger: pg.Pool): Promise<number> {
 async function copy({ way, shopUrl, ledgerUrl }: Copy): Promise<Copied> {
   const [shop, ledger] = [new pg.Pool({ connectionString: shopUrl }), new pg.Pool({ connectionString: ledgerUrl })]
   for (const pool of [shop, ledger]) pool.on('error', () => undefined)
-  const options = { actor: 'benchmark', topic: 'orders', onProgress: sampleHeap }
+  const options = { actor: 'benchmark', topic: 'orders', onProgress }
   const ends = [{ client: fromPg(shop) }, { client: fromPg(ledger), schema: 'inbox_ledger' }] as const
-  const began = performance.now()
+  began = performance.now()
+  if (way === 'plain loop') step = steps.copy
   const copied =
     way === 'plain loop'
       ? await plainLoop(shop, ledger)
       : (await backfillConsumer(...ends, way === 'backfill from a query' ? { ...options, query } : options)).copied
-  return { copied, seconds: (performance.now() - began) / 1000, heapBytes }
+  endStep()
+  return { copied, ...steps }
 }
 
 liveWithParent()

@@ -91,6 +91,7 @@ function readAll(part: Backfill, counts: Map<string | null, number>): Promise<nu
         comparison?.see(page)
         const fates = hasDefinitions && query === undefined ? await fatesOf(part, page) : []
         if (hasDefinitions) await tryPage(page.filter((_, at) => fates[at] !== 'removed'))
+        part.tell('count', sum([...counts.values()]))
       }
     })
     comparison?.end()
