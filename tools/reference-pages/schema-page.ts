@@ -50,7 +50,7 @@ ${tableSections('##', tableMeanings, columns)}
 ${functions.map(({ signature }) => `\`\`\`text\n${signature.replaceAll(', ', ',\n  ')}\n\`\`\``).join('\n\n')}
 
 \`enqueue\` writes an event from psql, a trigger or another language, in the caller's transaction. \`cancel\` deletes a scheduled event, and
-returns whether there was one. \`lock_keys\` makes
+returns whether there was one. While a [rebuild](../topics/backfill.md#emails-and-follow-up-events) repeats the past, they do nothing, and return 0 and false. \`lock_keys\` makes
 writers of a key wait for each other, see [serialise writers](ordering.md#serialise-the-writers-of-a-key).
 \`check_event\` is the table's own check: it refuses a row that a relay could not publish, and says why.
 \`order_by_commit\` is the function of the deferred trigger that keeps [the order of commits](ordering.md#where-the-order-comes-from). It can change
