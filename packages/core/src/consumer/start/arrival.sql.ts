@@ -12,14 +12,14 @@ interface EventArrival {
   readonly origin: string
   /** The earliest time at which the broker can have delivered the event, in ms since 1970. A replay is never before the start. */
   readonly offeredAt: number
-  /** Names the backfill that has put the event's topic behind other topics. It is empty if no backfill has. */
+  /** Names the latest backfill of the event's topic if it had several topics, and is otherwise empty. It ends with `q` after a query. */
   readonly turn: string
 }
 
 /** Builds the words for event `e`. Its subquery reads `backfills` once in a statement. */
 export function arrivalSql({ quotedSchema }: Names): string {
   const offeredAt = `case when e.came_by is null and e.requeues = 0 and e.offered_at is not null then e.offered_at else 'infinity' end`
-  const turns = `(select jsonb_object_agg(topic, extract(epoch from ran_at)) from ${quotedSchema}.backfills where follows is not null)`
+  const turns = `(select jsonb_object_agg(topic, concat(extract(epoch from ran_at), case when is_from_query then 'q' end)) from ${quotedSchema}.backfills where follows is not null)`
   return `concat(${originOfEventSql}, ' ', date_part('epoch', ${offeredAt}) * 1000, ' ', ${turns} ->> e.topic)`
 }
 

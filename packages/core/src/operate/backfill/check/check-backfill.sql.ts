@@ -1,4 +1,5 @@
 import type { Statement } from '../../../contract/sql-client.ts'
+import { awaitsEffectSql } from '../../../postgres/schema/backfill-marks.sql.ts'
 import type { Names } from '../../../postgres/schema/names.ts'
 import { isErasedSql, isSkippedSql } from '../../../postgres/schema/rows.sql.ts'
 import { type CopiedSource, retainedSql } from '../read/copies.sql.ts'
@@ -25,7 +26,7 @@ export function hasReceivedStatement({ quotedSchema }: Names, topic: string): St
 
 /** Counts the unhandled events of the topic $1, and answers whether its last backfill came from a query. Locks: none. */
 export function topicStateStatement(names: Names, topic: string): Statement {
-  const text = `select (select count(*) from ${names.table('events')} where topic = $1::text and status <> 'published'),
+  const text = `select (select count(*) from ${names.table('events')} e where topic = $1::text and ${awaitsEffectSql}),
   (select is_from_query from ${names.quotedSchema}.backfills where topic = $1::text)`
   return { text, values: [topic] }
 }

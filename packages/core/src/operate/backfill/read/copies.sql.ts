@@ -26,11 +26,14 @@ const headersSql =
 
 const isDelayed = 'requeues = 0 and ready_at > created_at'
 
+/** The earliest time at which a relay can have sent the event `e`, as text. It is null if the event is not published. */
+export const sentSinceSql = `case when e.status = 'published' then to_json(greatest(e.created_at, e.ready_at)) #>> '{}' end`
+
 export const retainedSql = (names: Names, { topic, since }: CopiedSource): string =>
   `${names.table('events')} e where topic = ${quoteLiteral(topic)} and status <> 'scheduled'
     and case when ${isDelayed} then ready_at else created_at end >= ${quoteLiteral(since?.toISOString() ?? '-infinity')}`
 
-/** An event of the outbox, or a row of a query. A row has its payload as text, and lacks the last three properties. */
+/** An event of the outbox, or a row of a query. A row has its payload as text, and lacks the last four properties. */
 export interface Copy {
   readonly topic: string
   readonly key: string | null
@@ -42,6 +45,8 @@ export interface Copy {
   readonly createdAt?: string
   readonly eventId?: string
   readonly outboxId?: string
+  /** See `sentSinceSql`. */
+  readonly sentSince?: string | null
 }
 
 export const listsOf = <T>(copies: readonly T[], properties: readonly (keyof T)[]): unknown[][] =>
@@ -67,7 +72,8 @@ export function openStatement(names: Names, source: CopiedSource, columns: reado
   if (source.query !== undefined)
     return declare(`select query.key::text "key", query.type::text "type", to_json(query.payload)::text payload, 'application/json' content_type,
   ${columns.includes('headers') ? headersSql : 'null'}::text headers from ${asTableSql(source.query)}`)
-  return declare(`select e.key, e.type, e.payload, e.content_type, e.headers::text, to_json(e.created_at) #>> '{}' created_at, e.event_id, e.id from (
+  return declare(`select e.key, e.type, e.payload, e.content_type, e.headers::text, to_json(e.created_at) #>> '{}' created_at, e.event_id, e.id,
+  ${sentSinceSql} sent_since from (
   select id, case when ${isDelayed} then ready_at else max(created_at) filter (where not (${isDelayed})) over (partition by key order by id) end place
   from ${retainedSql(names, source)} and (${isErasedSql}) is not true order by place, id) listed
 cross join lateral (select * from ${names.table('events')} where id = listed.id offset 0) e`)
@@ -82,7 +88,18 @@ export const closeStatement: Statement = { text: 'close inorder_backfill', value
 export function readCopies(topic: string, rows: readonly Row[]): Copy[] {
   return rows
     .filter(([part]) => part === '0')
-    .map(([, key, type, payload, contentType, headers, createdAt, eventId, outboxId]) => {
-      return { topic, key, type, payload, contentType, headers: headers ?? '{}', createdAt, eventId, outboxId } as Copy
+    .map(([, key, type, payload, contentType, headers, createdAt, eventId, outboxId, sentSince]) => {
+      return {
+        topic,
+        key,
+        type,
+        payload,
+        contentType,
+        headers: headers ?? '{}',
+        createdAt,
+        eventId,
+        outboxId,
+        sentSince,
+      } as Copy
     })
 }

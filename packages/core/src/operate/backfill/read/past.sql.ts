@@ -1,10 +1,11 @@
 import type { Row, Statement } from '../../../contract/sql-client.ts'
-import { backfillHeader } from '../../../postgres/schema/backfill-marks.sql.ts'
+import { backfillHeader, coverageSql } from '../../../postgres/schema/backfill-marks.sql.ts'
 import { type Names, quoteLiteral } from '../../../postgres/schema/names.ts'
 import { unnamedOrigin } from '../../../postgres/schema/origin.sql.ts'
 import { isErasedSql, isSkippedSql, mayBeDuplicateSql } from '../../../postgres/schema/rows.sql.ts'
 import { secondIdSql } from '../../../postgres/schema/schemas.sql.ts'
-import { type Copy, declareSql, listsOf } from './copies.sql.ts'
+import type { Backfill } from '../backfill-parts.ts'
+import { type Copy, declareSql, listsOf, sentSinceSql } from './copies.sql.ts'
 
 /**
  * Whether event `e` has taken effect, or may have. A copy that waits still knows whether its event had taken effect before the last
@@ -47,24 +48,31 @@ where exists (select ${ofTopic('purged_topics')}) or exists (select ${ofTopic('e
  */
 export type CopyFate = 'again' | 'removed' | 'pending' | 'ended' | 'absent'
 
-export type FatedEvent = Pick<Copy, 'eventId' | 'key' | 'type' | 'createdAt'>
+export type FatedEvent = Pick<Copy, 'eventId' | 'key' | 'type' | 'createdAt' | 'outboxId' | 'sentSince'>
 
 /**
- * Answers with the `CopyFate` of each event. A message has its time only in milliseconds.
+ * Answers with the `CopyFate` of each event. An event that the inbox lacks may have taken effect if the latest backfill stands for it, or
+ * if it was sent so long ago that the inbox may have purged it. A message has its time only in milliseconds.
  *
- * Parameters: $1 the topic, $2 `unknownUntil`, $3 to $6 lists. Indexes: the event ids. Locks: none.
+ * Parameters: $1 the topic, $2 `unknownUntil`, $3 the origin, $4 to $9 lists. Indexes: the event ids, and those of `covered`. Locks: none.
  */
-export function fatesStatement(names: Names, topic: string, until: string, events: readonly FatedEvent[]): Statement {
+export function fatesStatement(
+  { inbox: { names }, topic, origin }: Backfill,
+  until: string,
+  events: readonly FatedEvent[],
+): Statement {
   const fate = `case when ${isErasedSql} then 'removed' when ${tookEffectSql(names)} then 'again' when e.status = 'pending' then 'pending' else 'ended' end`
   const fateAs = (id: string): string =>
     `(select ${fate} from ${names.table('events')} e where e.event_id = given.${id} and e.topic = given.topic)`
   const text = `select coalesce(${fateAs('event_id')}, ${fateAs('second_id')},
   (select 'removed' from ${names.table('processed_events')} p where consumer = ${quoteLiteral(names.schema)}
     and p.event_id = given.event_id and p.second_id = given.second_id is not false),
-  case when date_trunc('milliseconds', created_at) <= $2::timestamptz then 'again' else 'absent' end)
-from (select *, ${secondIdSql} second_id from (select $1::text topic) named,
-  unnest($3::uuid[], $4::text[], $5::text[], $6::timestamptz[]) with ordinality listed(event_id, key, type, created_at, position)) given order by position`
-  return { text, values: [topic, until, ...listsOf(events, ['eventId', 'key', 'type', 'createdAt'])] }
+  case when date_trunc('milliseconds', sent_since) <= $2::timestamptz or ${coverageSql(names, 'given')} is not null then 'again' else 'absent' end)
+from (select *, ${secondIdSql} second_id from (select $1::text topic, $3::text origin) named,
+  unnest($4::uuid[], $5::text[], $6::text[], $7::timestamptz[], $8::bigint[], $9::timestamptz[])
+    with ordinality listed(event_id, key, type, created_at, outbox_id, sent_since, position)) given order by position`
+  const lists = listsOf(events, ['eventId', 'key', 'type', 'createdAt', 'outboxId', 'sentSince'])
+  return { text, values: [topic, until, origin, ...lists] }
 }
 
 export interface NewestEvent extends FatedEvent {
@@ -77,13 +85,13 @@ export interface NewestEvent extends FatedEvent {
 export function openNewestEventsStatement(names: Names, topic: string): Statement {
   const group = 'key, type, case when key is null then id end'
   const text =
-    declareSql(`select distinct on (${group}) key, type, to_json(created_at) #>> '{}', event_id, status in ('held', 'failed')
-from ${names.table('events')} where topic = ${quoteLiteral(topic)} and status <> 'scheduled' order by ${group}, id desc`)
+    declareSql(`select distinct on (${group}) key, type, to_json(created_at) #>> '{}', event_id, id, ${sentSinceSql}, status in ('held', 'failed')
+from ${names.table('events')} e where topic = ${quoteLiteral(topic)} and status <> 'scheduled' order by ${group}, id desc`)
   return { text, values: [] }
 }
 
 export const readNewestEvents = (rows: readonly Row[]): NewestEvent[] =>
   rows.map(
-    ([key, type, createdAt, eventId, isDead]) =>
-      ({ key, type, createdAt, eventId, isDead: isDead === 't' }) as NewestEvent,
+    ([key, type, createdAt, eventId, outboxId, sentSince, isDead]) =>
+      ({ key, type, createdAt, eventId, outboxId, sentSince, isDead: isDead === 't' }) as NewestEvent,
   )

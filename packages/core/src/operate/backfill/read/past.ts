@@ -23,15 +23,10 @@ export async function readPast(tx: SqlSession, { inbox, topic }: Backfill, lastI
 }
 
 /** It asks on a connection of its own, which still sees the rows that the backfill's transaction has locked and deleted. */
-export async function fatesOf(
-  { inbox, topic }: Backfill,
-  events: readonly FatedEvent[],
-  until = '-infinity',
-): Promise<CopyFate[]> {
+export async function fatesOf(part: Backfill, events: readonly FatedEvent[], until = '-infinity'): Promise<CopyFate[]> {
   const fates: CopyFate[] = []
   for (const page of splitBySize(events, rowsOfAPage, () => 0))
-    for (const [fate] of await askEnd(inbox, fatesStatement(inbox.names, topic, until, page)))
-      fates.push(fate as CopyFate)
+    for (const [fate] of await askEnd(part.inbox, fatesStatement(part, until, page))) fates.push(fate as CopyFate)
   return fates
 }
 

@@ -1,4 +1,5 @@
 import type { Statement } from '../../../contract/sql-client.ts'
+import { awaitsEffectSql } from '../../../postgres/schema/backfill-marks.sql.ts'
 import { type Names, quoteLiteral } from '../../../postgres/schema/names.ts'
 import { isErasedSql } from '../../../postgres/schema/rows.sql.ts'
 
@@ -17,11 +18,11 @@ export function lockEventsStatement(names: Names, topic: string): Statement {
 export function forgetEventsStatement(names: Names, topic: string, lastId: string | undefined): Statement {
   const events = names.table('events')
   const text = `with deleted as (delete from ${events} e
-  where topic = $1::text and (id > $2::bigint) is not true and (${isErasedSql}) is not true returning id, status),
+  where topic = $1::text and (id > $2::bigint) is not true and (${isErasedSql}) is not true returning id, ${awaitsEffectSql} awaits_effect),
 skipped as (update ${events} e set status = 'published', available_at = null, published_at = now(), failed_at = now()
   where topic = $1::text and ${isErasedSql} and status <> 'published'),
 deleted_failures as (delete from ${names.table('failures')} where event in (select id from deleted))
-select count(*) from deleted where status <> 'published'`
+select count(*) from deleted where awaits_effect`
   return { text, values: [topic, lastId ?? null] }
 }
 
@@ -49,12 +50,13 @@ export function recordBackfillStatement(
     readonly isFromQuery: boolean
     readonly copied: number
     readonly afterId: string
-    readonly follows: readonly string[]
+    /** It is null if the backfill has only this topic. */
+    readonly follows: readonly string[] | null
   },
 ): Statement {
   return {
     text: `insert into ${quotedSchema}.backfills (topic, is_from_query, copied, after_id, follows)
-values ($1::text, $2::int = 1, $3::bigint, $4::bigint, nullif($5::text[], '{}'))`,
+values ($1::text, $2::int = 1, $3::bigint, $4::bigint, $5::text[])`,
     values: [backfill.topic, Number(backfill.isFromQuery), backfill.copied, backfill.afterId, backfill.follows],
   }
 }

@@ -110,7 +110,7 @@ async function replaceNow(
 
   await copyTopics(tx, states, replacement, source)
   for (const [index, state] of states.entries())
-    await finishTopic(tx, state, replacement.topics.slice(0, index), source)
+    await finishTopic(tx, state, states.length > 1 ? replacement.topics.slice(0, index) : null, source)
   const [copied, repeated, replaced] = [sumOf(states, 'copied'), sumOf(states, 'repeated'), sumOf(states, 'replaced')]
   await tx.run(recordStatement(names, replacement.entry, copied))
   await tx.run(countChangeStatement(names))
@@ -187,7 +187,7 @@ async function repeatsOf(
 async function finishTopic(
   tx: SqlSession,
   { parts, counts, afterId = '0' }: TopicState,
-  follows: readonly string[],
+  follows: readonly string[] | null,
   { before }: CopySource,
 ): Promise<void> {
   const [part] = parts
