@@ -1,6 +1,7 @@
 import type { Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { originSql, unsentOrigin } from '../../postgres/schema/origin.sql.ts'
+import { isEventSql } from '../../postgres/schema/rows.sql.ts'
 
 /** A topic with its origin in an outbox, or with one of the origins from which an inbox has had it since its latest backfill. */
 export interface OriginFacts {
@@ -22,6 +23,6 @@ export function mayListOriginsStatement(names: Names, kind: Kind): Statement {
 export function listOriginsStatement(names: Names, kind: Kind): Statement {
   const text = `select jsonb_build_object('topic', topic, 'origin', origin)
 from (select distinct topic, ${kind.isInbox ? 'origin' : `${originSql} origin`} from ${tableOf(names, kind)}) known
-where origin not like '${unsentOrigin('%')}' order by topic, origin`
+where ${isEventSql} and origin not like '${unsentOrigin('%')}' order by topic, origin`
   return { text, values: [] }
 }

@@ -18,6 +18,9 @@ export interface Outcome {
   readonly fault?: string
 }
 
+/** The cause of a `transient` failure that only says that the event has another destination now. That is no try, and nobody needs to know. */
+export class ReroutedError extends Error {}
+
 const kinds: ReadonlySet<string> = new Set(['rejected', 'permanent', 'transient', 'unavailable', 'unknown'])
 
 /** Reads a publisher's answer. An answer outside the contract is an unknown outcome of the whole batch. */

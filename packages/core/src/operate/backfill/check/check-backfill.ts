@@ -122,7 +122,7 @@ async function requireResetForOthers(session: SqlSession, { inbox, topic, reset 
     if (question !== false && (await session.run(question)).rows[0]?.[0] !== 't') continue
     refuse(
       `The inbox ${schema} in the same database ${readsEvents === 't' ? 'has' : 'may have'} handled events of ${topic}. If that was this consumer under another name, a backfill would repeat their effects.`,
-      'Give a reset, which is a statement that empties the tables of this consumer.',
+      'Give a reset, which is a statement that empties the tables to which its handlers of this topic write.',
       'reset',
     )
   }

@@ -57,7 +57,7 @@ export async function requireInbox(inbox: OperatorParts): Promise<void> {
   if (!schemas.some(({ isInbox }) => isInbox))
     refuse(
       `The database of the consumer has no inbox in the schema ${inbox.names.schema}.`,
-      'Check its name and its address. If the consumer is new, deploy it first.',
+      'Check its name. If it has a database of its own, give that address, as in --consumer billing=URL. If it is new, deploy it first.',
     )
   await requireDatabase('inbox', inbox)
   await requireMigratedInbox(inbox)
