@@ -960,12 +960,18 @@ importers:
       '@types/pg':
         specifier: 'catalog:'
         version: 8.23.1
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
       ioredis:
         specifier: 'catalog:'
         version: 6.2.0(supports-color@8.1.1)
       vitest:
         specifier: 'catalog:'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(vite@8.4.0(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+      zod:
+        specifier: 'catalog:'
+        version: 4.7.4
 
   packages/conformance:
     devDependencies:
