@@ -1,16 +1,11 @@
 import * as fc from 'fast-check'
 import { it } from 'vitest'
+import { wholeNumber } from '../../support/whole-number.ts'
 import { exclusionsOf, sendsLate } from './exclusions.ts'
 import { libraries } from './libraries.ts'
 import { Application, hook } from './play.ts'
 import { knownPrograms, programs } from './programs.ts'
 import { breachesIn } from './rule.ts'
-
-function wholeNumber(name: string, usual: number): number {
-  const given = process.env[name] ?? String(usual)
-  if (!/^\d+$/.test(given)) throw new Error(`${name} must be a whole number, but is "${given}".`)
-  return Number(given)
-}
 
 /**
  * Tests this rule with every library: a call of `enqueue` has the fate that the application's own insert would have at the same place,
