@@ -84,3 +84,8 @@ it('a backfill is refused while a replica of version 0.12 runs, which cannot che
   const { code, stderr } = await backfill(...reset)
   expect([code, stderr]).toEqual([2, expect.stringContaining('A replica of version 0.12 is running')])
 })
+
+it('the check leaves no origin of its own in status', async () => {
+  const { stdout } = await (await withSchema()).cli('status')
+  expect(stdout).toMatch(/^(?!.*inorder\.unreadable).*orders: \d+@/s)
+})

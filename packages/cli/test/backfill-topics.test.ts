@@ -13,7 +13,9 @@ const cardsHaveCome = (billing: ConsumerFixture, from: number): Promise<true> =>
   billing.when(() => billing.signals.slice(from).some(isAboutACard))
 
 const isAboutACard = (signal: ConsumerSignal): boolean =>
-  signal.kind === 'breaker' ? signal.open && signal.destination === 'the copies before cards' : signal.kind === 'failed'
+  signal.kind === 'breaker'
+    ? signal.open && /^the copies before .*cards$/.test(signal.destination)
+    : signal.kind === 'failed'
 
 it('one backfill rebuilds two tables with a foreign key, from the outbox and from queries', async () => {
   const { send, start, backfill, billing, cli } = await backfillEnds()
@@ -80,7 +82,7 @@ it('a new replica keeps the order of the topics after the command has ended, and
   const next = await start()
   await expect
     .poll(async () => (await cli('why', '--topic', 'cards', '--key', 'c')).stdout)
-    .toContain('waits until the consumer has handled the copies of the earlier topics')
+    .toContain('waits until the consumer has handled the copies that come before it')
   expect(await billing.effects()).toEqual([])
   await cli('resume', '--topic', 'orders', '--yes')
   await next.drain()
