@@ -5,9 +5,19 @@ import pg from 'pg'
 import { bundle } from '../bundle.ts'
 import type { Program } from '../program.ts'
 import { count, createSteps } from '../steps.ts'
-import type { MemberOrders } from './member-process.ts'
-import { createTables, differences, queryOf, reset, topic } from './tables.ts'
-import { importAccounts, ofAccounts, startWriters } from './writers.ts'
+import type { MemberOrders, OperatorNews } from './member-process.ts'
+import {
+  createTables,
+  type Databases,
+  differences,
+  followUpTopic,
+  producers,
+  queryOf,
+  readFollowUps,
+  reset,
+  topics,
+} from './tables.ts'
+import { importAccounts, openOwners, startWriters, workloadsOf } from './writers.ts'
 
 export interface BackfillPlan {
   readonly broker: BrokerName
@@ -16,11 +26,11 @@ export interface BackfillPlan {
   readonly standstillMs: number
 }
 
-const query = queryOf(topic)
-const backfills = [{}, { query, reset }, { query, reset }]
+const query = topics.map(queryOf)
+const backfills = [{}, { reset }, { query, reset }, { query, reset }]
 
-/** Runs three backfills with its own servers, compares the tables after each of them, and cleans up. */
-export async function runBackfills({ broker: brokerName, seed, standstillMs }: BackfillPlan, program: Program) {
+/** Runs four backfills with its own servers, compares the tables after each of them, and cleans up. */
+export async function runBackfills({ broker, seed, standstillMs }: BackfillPlan, program: Program) {
   const { say, signal } = program
   const [random, { until, noting, unexpected }] = [createRandom(seed), createSteps(standstillMs, program)]
   const faults: Record<string, number> = {}
@@ -28,79 +38,147 @@ export async function runBackfills({ broker: brokerName, seed, standstillMs }: B
 
   await using open = new AsyncDisposableStack()
   const postgres = open.use(await startPostgres())
-  const broker = open.use(await startBroker(brokerName, { destinations: [topic] }))
-  async function createDatabase(name: string): Promise<pg.Pool> {
-    const pool = new pg.Pool({ connectionString: await postgres.createDatabase(name) }).on('error', () => undefined)
+  const { address } = open.use(await startBroker(broker, { destinations: [...topics, followUpTopic] }))
+  for (const name of Object.keys(forEachDatabase(String))) await postgres.createDatabase(name)
+  const dbs = forEachDatabase((name) => {
+    const pool = new pg.Pool({ connectionString: postgres.url(name) }).on('error', () => undefined)
     return open.adopt(pool, () => pool.end())
-  }
-  const [shop, ledger] = [await createDatabase('shop'), await createDatabase('ledger')]
-  await createTables(shop, ledger)
+  })
+  await createTables(dbs)
+  const shops = producers.map((name) => dbs[name])
   const memberProgram = await bundle(new URL('member-process.ts', import.meta.url))
 
   /** Each role has its own pooler, and returns the function that starts a process with that role. */
   async function prepare(name: MemberOrders['name']) {
     const pooler = open.use(await startPgBouncer({ port: postgres.port, role: name }))
-    const orders = { name, shopUrl: pooler.url('shop'), ledgerUrl: pooler.url('ledger'), broker: broker.address }
-    return async (more: Partial<MemberOrders> = {}): Promise<Child<object>> => {
-      const child = startChild(memberProgram, { ...orders, ...more }, () => undefined)
+    const orders = { name, urls: forEachDatabase((database) => pooler.url(database)), address }
+    return async (of: MemberOrders['of'], more: Partial<MemberOrders> = {}, hear?: (news: OperatorNews) => void) => {
+      const child = startChild(memberProgram, { ...orders, of, ...more }, (news) => hear?.(news as OperatorNews))
       open.defer(() => kill(child))
       await child.started
       return child
     }
   }
-  const start = { relay: await prepare('relay'), consumer: await prepare('consumer') }
+  const [loadRelay, startConsumer] = [await prepare('relay'), await prepare('consumer')]
   const startOperator = await prepare('operator')
 
-  async function killAndRestart(name: keyof typeof start): Promise<void> {
-    await delay(random.below(2500), 0, { signal })
-    await kill(running[name])
-    strike(`${name} killed`)
-    running[name] = await start[name]()
+  async function killBilling(withinMs: number): Promise<void> {
+    await delay(random.below(withinMs), 0, { signal })
+    await kill(billing)
+    strike('consumer killed')
+    billing = await startConsumer('billing')
   }
 
-  async function backfillTwice(backfill: NonNullable<MemberOrders['backfill']>): Promise<void> {
-    const first = await (await startOperator({ backfill, diesAtReport: 1 + random.below(2) })).ended
-    if (first !== 'SIGKILL') throw new Error(`The backfill has ended with ${first} before its kill`)
+  async function killBackfill(backfill: NonNullable<MemberOrders['backfill']>): Promise<void> {
+    const how = await (await startOperator('billing', { backfill, diesAtReport: 1 + random.below(4) })).ended
+    if (how !== 'SIGKILL') throw new Error(`The backfill has ended with ${how} before its kill`)
     strike('backfill killed')
-    const second = await (await startOperator({ backfill })).ended
-    if (second !== '0') throw new Error(`The repeated backfill has ended with ${second}`)
   }
 
-  /** Writes under these conditions until `work` has ended. */
-  async function whileWriting(work: () => Promise<unknown>, workload = ofAccounts): Promise<void> {
-    const writers = startWriters(shop, random.below(1e9), workload)
-    await work().finally(() => writers.stop())
+  /**
+   * One relay is down until the backfill waits for the handlers or copies. So the snapshot sees events that are still on their way, and
+   * the consumer handles later events of the other producer during the wait.
+   *
+   * A broker needs up to 6 seconds to replace a killed consumer. On a busy machine, that could end the wait of a query, which then rightly
+   * gives up follow-up events. So such a rebuild loses its consumer only after the wait, and the judge needs to excuse nothing.
+   */
+  async function finishBackfill(backfill: NonNullable<MemberOrders['backfill']>): Promise<void> {
+    const producer = random.pick(producers)
+    await kill(relays[producer])
+    strike('relay killed')
+    relays[producer] = await loadRelay(producer)
+    const [waits, copies] = [Promise.withResolvers<unknown>(), Promise.withResolvers<unknown>()]
+    const { ended } = await startOperator('billing', { backfill }, (news) => {
+      if (news.step === 'handlers') waits.resolve(news)
+      if (news.step === 'copy') copies.resolve(news)
+      if (news.step !== 'done' || backfill.query === undefined) return
+      later += news.later
+      if (news.replaced > 0) unexpected.push(`A query has replaced ${news.replaced} events that could have run`)
+    })
+    const copying = Promise.race([copies.promise, ended])
+    const [how] = await Promise.all([
+      ended,
+      Promise.race([waits.promise, copying]).then(() => relays[producer].send({})),
+      backfill.query === undefined ? killBilling(2500) : copying.then(() => killBilling(500)),
+    ])
+    if (how !== '0') throw new Error(`The repeated backfill has ended with ${how}`)
+  }
+
+  /** Writes both topics in both producers until `work` has ended. */
+  async function whileWriting(work: () => Promise<unknown>, { isHurried = false } = {}): Promise<void> {
+    const writers = producers.flatMap((name) =>
+      workloadsOf(name).map((workload) => startWriters(dbs[name], random.below(1e9), { ...workload, isHurried })),
+    )
+    await work().finally(() => Promise.all(writers.map((each) => each.stop())))
   }
 
   async function writeMore(events: number): Promise<void> {
-    const goal = events + (await count(shop, 'outbox.events'))
-    await until('written', async () => goal - (await count(shop, 'outbox.events')))
+    const goal = events + (await countInAll(shops, 'outbox.events'))
+    await until('written', async () => goal - (await countInAll(shops, 'outbox.events')))
+  }
+
+  async function readWrongRows(): Promise<string[]> {
+    const ofTopic = async (topic: string) =>
+      (await differences(shops, dbs.billing, topic)).map((line) => `in ${topic}, ${line}`)
+    return (await Promise.all(topics.map(ofTopic))).flat()
+  }
+
+  /** Follows the events from the producers to `archive`. A doubled follow-up event is only visible once it has arrived there too. */
+  async function settle(): Promise<void> {
+    const unpublished = (schema: string): string => `${schema}.events where status <> 'published'`
+    await until('published', () => countInAll(shops, unpublished('outbox')))
+    await noting(until('equal', async () => (await readWrongRows()).length, signal, 'rows'))
+    await noting(until('handled', () => count(dbs.billing, unpublished('inbox_billing'))))
+    await noting(until('archived', async () => (await readFollowUps(dbs)).lost.length, signal, 'changes'))
+    await noting(
+      until('archived', async () => (await count(dbs.billing, 'outbox.events')) - (await count(dbs.archive, 'lines'))),
+    )
   }
 
   // The broker lacks the first events, so the consumer joins late, and waits for the first backfill.
-  await whileWriting(() => writeMore(1200), { ...ofAccounts, isHurried: true })
-  await shop.query("update outbox.events set status = 'published', published_at = now()")
-  await shop.query('insert into outbox.beginnings (topic, first_id) values ($1, 1)', [topic])
-  const running = { relay: await start.relay(), consumer: await start.consumer() }
+  for (const name of producers) await openOwners(dbs[name], name)
+  await whileWriting(() => writeMore(200), { isHurried: true })
+  for (const shop of shops)
+    await shop.query(`update outbox.events set status = 'published', published_at = now();
+      insert into outbox.beginnings (topic, first_id) select topic, min(id) from outbox.events group by topic`)
+  // On SNS, a relay creates the topics, so the relays start before the consumers.
+  const relays = { eu: await loadRelay('eu'), us: await loadRelay('us'), billing: await loadRelay('billing') }
+  for (const relay of Object.values(relays)) relay.send({})
+  await startConsumer('archive')
+  let [billing, later] = [await startConsumer('billing'), 0]
   const [wrong, surprises]: [string[], string[]] = [[], []]
   for (const [round, backfill] of backfills.entries()) {
     say(`backfill ${round + 1} of ${backfills.length}, from ${'query' in backfill ? 'a query' : 'the outbox'}`)
-    if ('query' in backfill) await importAccounts(shop, 1500)
+    if ('query' in backfill) for (const name of producers) await importAccounts(dbs[name], name, 100)
     await whileWriting(async () => {
-      await writeMore(50)
-      await Promise.all([backfillTwice(backfill), killAndRestart('relay'), killAndRestart('consumer')])
+      await writeMore(20)
+      await killBackfill(backfill)
+      await finishBackfill(backfill)
       // The consumer is also killed among the copies.
-      await Promise.all([writeMore(200), killAndRestart('consumer')])
+      await Promise.all([writeMore(100), killBilling(2500)])
     })
-    const unpublished = (db: pg.Pool, schema: string) => count(db, `${schema}.events where status <> 'published'`)
-    await until('published', () => unpublished(shop, 'outbox'))
-    await noting(until('equal', async () => (await differences([shop], ledger)).length, signal, 'rows'))
-    await noting(until('handled', () => unpublished(ledger, 'inbox_billing')))
-    wrong.push(...(await differences([shop], ledger)))
-    surprises.push(...(await ledger.query<{ what: string }>('table surprises')).rows.map(({ what }) => what))
+    await settle()
+    wrong.push(...(await readWrongRows()))
+    surprises.push(...(await dbs.billing.query<{ what: string }>('table surprises')).rows.map(({ what }) => what))
     if (unexpected.length > 0) break
   }
-  return { events: await count(shop, 'outbox.events'), faults, wrong, surprises, unexpected }
+  const { lost, doubled } = await readFollowUps(dbs)
+  const findings = {
+    'rows that differ': wrong,
+    'repeated or too early': surprises,
+    'follow-ups lost': lost,
+    'follow-ups doubled': doubled,
+    'not tried': later > 0 ? [] : ['a handled event behind the rows of a query'],
+  }
+  return { events: await countInAll(shops, 'outbox.events'), faults, later, findings, unexpected }
+}
+
+function forEachDatabase<T>(make: (name: string) => T): Databases<T> {
+  return { eu: make('eu'), us: make('us'), billing: make('billing'), archive: make('archive') }
+}
+
+async function countInAll(dbs: readonly pg.Pool[], from: string): Promise<number> {
+  return (await Promise.all(dbs.map((db) => count(db, from)))).reduce((sum, each) => sum + each, 0)
 }
 
 async function kill(child: Child<object>): Promise<void> {

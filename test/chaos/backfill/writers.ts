@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { createOutbox, fromPg } from '@inorder/core'
 import { createRandom } from '@inorder/harness'
 import type pg from 'pg'
-import { type Change, type ChangeType, topic } from './tables.ts'
+import { type Change, type ChangeType } from './tables.ts'
 
 export interface Workload {
   /** The topic of the events, which is also the name of the table. */
@@ -12,10 +12,17 @@ export interface Workload {
   readonly longestPausesMs: readonly number[]
   /** Hurried writers neither wait nor roll back, because a gap among the first row ids would look like a purge. */
   readonly isHurried?: boolean
+  /** Set this for a table that a foreign key refers to. */
+  readonly neverCloses?: boolean
 }
 
 /** Half of the hands keep a row id open most of the time, which is what the cut of a backfill must not cover. */
-export const ofAccounts: Workload = { topic, regions: ['eu', 'us'], longestPausesMs: [1000, 60, 1000, 60, 1000, 60] }
+const longestPausesMs = [1000, 600]
+
+export const workloadsOf = (region: string): Workload[] => [
+  { topic: 'owners', regions: [region], longestPausesMs, neverCloses: true },
+  { topic: 'accounts', regions: [region], longestPausesMs },
+]
 
 const accountsOfAHand = 30
 
@@ -33,8 +40,8 @@ export interface Writers {
 
 /** Changes accounts until `stop` is called. Each hand has its own accounts, so it can enqueue before it locks a row. */
 export function startWriters(shop: pg.Pool, seed: number, workload: Workload): Writers {
-  const { topic, regions, longestPausesMs, isHurried = false } = workload
-  const [hands, statements] = [longestPausesMs.length, statementsOn(topic)]
+  const { topic, regions, isHurried = false, neverCloses = false } = workload
+  const [hands, statements] = [workload.longestPausesMs.length, statementsOn(topic)]
   const outbox = createOutbox({ client: fromPg(shop) })
   let [isStopped, committed] = [false, 0]
 
@@ -47,7 +54,7 @@ export function startWriters(shop: pg.Pool, seed: number, workload: Workload): W
       await tx.query(random.chance(0.3) ? 'begin isolation level repeatable read' : 'begin')
       const text = `select balance as amount, version from ${topic} where (region, number) = ($1, $2)`
       const [known] = (await tx.query<Change>(text, account)).rows
-      const type = known === undefined ? 'opened' : random.chance(0.05) ? 'closed' : 'moved'
+      const type = known === undefined ? 'opened' : !neverCloses && random.chance(0.05) ? 'closed' : 'moved'
       const amount = type === 'closed' ? known?.amount : 1 + random.below(100)
       const version = (known?.version ?? 0) + 1
       await outbox.enqueue(tx, { topic, key: account.join(':'), type, payload: { amount, version } })
@@ -59,7 +66,7 @@ export function startWriters(shop: pg.Pool, seed: number, workload: Workload): W
     }
   }
 
-  const written = Promise.all(longestPausesMs.map(write))
+  const written = Promise.all(workload.longestPausesMs.map(write))
   // `stop` reports a failure.
   written.catch(() => undefined)
   return {
@@ -71,8 +78,21 @@ export function startWriters(shop: pg.Pool, seed: number, workload: Workload): W
   }
 }
 
-/** Adds accounts that no event has opened, and raises every balance without an event. */
-export async function importAccounts(shop: pg.Pool, count: number): Promise<void> {
+/** Opens the owner of every account that the writers can open, so that no live account has to wait for its owner. */
+export async function openOwners(shop: pg.Pool, region: string): Promise<void> {
+  const outbox = createOutbox({ client: fromPg(shop) })
+  await outbox.transaction(shop, async (tx) => {
+    for (let number = 0; number < longestPausesMs.length * accountsOfAHand; number++) {
+      await tx.query(statementsOn('owners').opened, [region, number, 0, 1])
+      const payload = { amount: 0, version: 1 }
+      await outbox.enqueue(tx, { topic: 'owners', key: `${region}:${number}`, type: 'opened', payload })
+    }
+  })
+}
+
+/** Adds owners and accounts that no event has opened, and raises the balance of every account without an event. */
+export async function importAccounts(shop: pg.Pool, region: string, count: number): Promise<void> {
   await shop.query(`update accounts set balance = balance + 1;
-    insert into accounts select 'us', n + (select max(number) + 1000 from accounts), n, 1 from generate_series(1, ${count}) n`)
+    with added as (insert into owners select '${region}', n + (select max(number) from owners), n, 1 from generate_series(1, ${count}) n returning *)
+    insert into accounts table added`)
 }

@@ -2,7 +2,7 @@ import { createOutbox, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { memoryBroker, memoryReceiver } from '@inorder/relay-memory'
 import type pg from 'pg'
-import { differences, handlers } from '../backfill/tables.ts'
+import { differences, handlerFor } from '../backfill/tables.ts'
 import type { Wait } from './judge.ts'
 import type { Member } from './member.ts'
 import { topics } from './plan.ts'
@@ -19,6 +19,7 @@ export async function createProducerTables(db: pg.Pool): Promise<void> {
 
 /** A row of `starts` forgets that it has waited, so a trigger notes each wait and its end. */
 export async function createConsumerTables(db: pg.Pool, name: string): Promise<void> {
+  const handlers = Object.fromEntries(topics.map((topic) => [topic, handlerFor(topic)]))
   await createConsumer({ name, client: fromPg(db), receiver: memoryReceiver(memoryBroker()), handlers }).migrate()
   await db.query(`${createForEachTopic('key text primary key, balance int, version int')}
     create table surprises (what text);
@@ -51,7 +52,7 @@ export async function readWrongRows(producers: readonly Member[], consumers: rea
   const [shops, wrong] = [producers.map(({ db }) => db), [] as string[]]
   for (const { db, orders } of consumers)
     for (const topic of orders.reads ?? []) {
-      const lines = await differences(shops, db, { ofShops: topic, ofLedger: topic })
+      const lines = await differences(shops, db, topic)
       wrong.push(...lines.map((line) => `${topic} of ${orders.name}: ${line}`))
     }
   return wrong
