@@ -135,7 +135,7 @@ async function playCampaign(route: Route, random: Random): Promise<void> {
   await publishMany()
   await loseMessages()
   mail.unwanted.push(...shop.written)
-  await mail.deploy(hasPositions(route) ? { startAt: 'now' } : {})
+  await mail.deploy({ startAt: 'now' })
   await billing.deploy()
   expect(await recover(`${surestLoss[0]}, and late start of mail`)).toContain('repair')
 

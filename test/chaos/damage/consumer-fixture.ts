@@ -112,7 +112,16 @@ export class ConsumerFixture {
   async settle(newest?: readonly Step[]): Promise<void> {
     await this.received(newest)
     const idle = { atBroker: 0, counts: { ready: { count: 0 }, retrying: { count: 0 } } }
-    await eventually(async () => expect(await this.#overview()).toMatchObject(idle))
+    await eventually(async () => {
+      const facts = await this.#overview()
+      expect(facts).toMatchObject((await this.#awaitsBackfill(facts.verdict)) ? { atBroker: 0 } : idle)
+    })
+  }
+
+  /** The events of a late consumer count as ready while they wait. A replica may still report the wait just after its backfill. */
+  async #awaitsBackfill(verdict: unknown): Promise<boolean> {
+    if (!JSON.stringify(verdict).includes('waits for a backfill')) return false
+    return (await this.#pool.query(`select from inbox_${this.deployment.name}.backfills`)).rowCount === 0
   }
 
   /** The rows of the business table, in the order in which they were added. */

@@ -36,7 +36,7 @@ export async function followAdvice(shop: ShopFixture, consumer: ConsumerFixture)
   }
 }
 
-/** The advice to run a backfill is a sentence, and not a command. */
+/** The shop's outbox has an event for every change, so the advice lets a backfill leave out its query. */
 function firstAdvice(text: string, name: string): string | undefined {
   if (/waits for a backfill|Later events of their keys are held[^]*? run a backfill/.test(text))
     return `backfill --consumer ${name} --topic orders`
