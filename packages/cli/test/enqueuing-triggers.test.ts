@@ -15,7 +15,7 @@ async function withTrigger(statement: string) {
   await send('b1')
   return {
     pool,
-    async rebuild() {
+    rebuild: async () => {
       const { code, stderr } = await backfill(...reset)
       await replica.drain()
       const { rows } = await pool.query<{ key: string }>('select key from outbox.events order by key')

@@ -185,10 +185,10 @@ it('enqueue tells a handler that passes a large id on how to keep it', () => {
   )
 })
 
-it('only a number takes the slow path, and no text with many digits does', () => {
+it('only a number takes the slow path, and no text with many digits does', async () => {
   const digits = '4111111111111111'
   const text = fc.string({ unit: fc.constantFrom(digits, 'DE', '"', '\\', ':', ',', '[', ' ', '-', '\n') })
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, fc.constantFrom(0, 2), (name, value, indent) => {
       const json = (last: number): string => JSON.stringify({ [name]: value, list: [value, last], value }, null, indent)
       expect(mayHaveLargeNumber(json(0.4111111111111111))).toBe(false)
