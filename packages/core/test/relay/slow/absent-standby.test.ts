@@ -30,6 +30,8 @@ describe('while the synchronous standby is away', () => {
       const url = new URL(await standby.server.createDatabase())
       if (way !== 'directly') url.port = String(ended(await startPgBouncer({ port: standby.server.port })).port)
       const fixture = await standby.anOutbox({ url: url.href })
+      // The first event of a topic waits for the standby, because its origin must survive a failover.
+      await fixture.pool.query("insert into outbox.beginnings values ('orders', 1)")
       const first = await fixture.polling()
       await standby.leave()
       const second = fixture.relay()
