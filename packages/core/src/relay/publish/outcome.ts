@@ -19,7 +19,7 @@ export interface Outcome {
 }
 
 /** The cause of a `transient` failure that only says that the event has another destination now. That is no try, and nobody needs to know. */
-export class ReroutedError extends Error {}
+export const rerouted: Error = new Error('The event has another destination now')
 
 const kinds: ReadonlySet<string> = new Set(['rejected', 'permanent', 'transient', 'unavailable', 'unknown'])
 

@@ -85,7 +85,7 @@ describe('an event without a handler', () => {
     await fixture.started({ leaseMs: 600_000 })
     const entries = [{}, { a: true }, { a: null }, { orders: true }, { orders: null }, { orders: false }]
     const sets = [...entries, { a: false, orders: true }, { a: false, orders: null }].flatMap((named) =>
-      [true, false, null].map((otherwise): HandlerSet => ({ named, otherwise })),
+      [true, false, null].map((otherwise): HandlerSet => ({ named, otherwise, decidesStart: true })),
     )
     const kinds = ['orders', 'ignored'].flatMap((topic) =>
       ['a', 'b', 'toString', null].map((type): EventKind => ({ topic, type })),
