@@ -22,8 +22,8 @@ export const operating: readonly Mutant[] = [
     name: 'requeue-keeps-the-attempts',
     promise: 'operator',
     breaks: 'A requeued event fails at its first attempt.',
-    text: "status = 'pending', attempts = 0,",
-    becomes: "status = 'pending',",
+    text: "status = 'pending', attempts = 0, requeues",
+    becomes: "status = 'pending', requeues",
     test: 'resets the attempts and keeps the history',
   },
   {
