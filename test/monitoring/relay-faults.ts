@@ -84,7 +84,7 @@ export async function withoutFault(fixture: TelemetryFixture): Promise<Seen> {
 async function consumeUntil(
   fixture: TelemetryFixture,
   receiver: Receiver,
-  series: string,
+  series: string | readonly [string, string],
   labels: Readonly<Record<string, string>> = {},
 ): Promise<Seen> {
   await using consumer = createConsumer({
@@ -97,8 +97,8 @@ async function consumeUntil(
   })
   await consumer.migrate()
   await consumer.start()
-  await scrape(fixture, 'outbox_relays_alive', (value) => value === 1)
-  const first = await scrape(fixture, series, (value) => value > 0, labels)
+  let first = await scrape(fixture, 'outbox_relays_alive', (value) => value === 1)
+  for (const each of [series].flat()) first = await scrape(fixture, each, (value) => value > 0, labels)
   return { scrapes: [first, await later(fixture, first)] }
 }
 
@@ -109,7 +109,7 @@ export function lateConsumer(fixture: TelemetryFixture): Promise<Seen> {
       values ('orders', 'order-7', '1', 5000, '0@1767312379536123', 'infinity', now() - interval '61 s')`)
     await once(signal, 'abort')
   }
-  return consumeUntil(fixture, { receive }, 'outbox_oldest_unpaused_age_seconds')
+  return consumeUntil(fixture, { receive }, ['outbox_breaker_open', 'outbox_oldest_unpaused_age_seconds'])
 }
 
 export const relayFaults: readonly RelayFault[] = [
