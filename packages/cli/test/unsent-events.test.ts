@@ -41,3 +41,10 @@ it.each([
 it('an old event that was published long ago may have taken effect', async () => {
   expect(await (await withOlderEvent({})).marksOf()).toBe('a again,b again')
 })
+
+it('an unsent event has not taken effect just because an earlier backfill of another outbox covers its row id', async () => {
+  const { marksOf, billing } = await withOlderEvent({ status: `'pending'`, published_at: 'null' })
+  await billing.pool.query(`insert into inbox_billing.covered (topic, origin, first_id, last_id, cut_at)
+    values ('orders', '7@1767312379536123', 0, 1000, now())`)
+  expect(await marksOf()).toBe('a first,b again')
+})

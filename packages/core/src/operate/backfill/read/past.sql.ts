@@ -67,7 +67,7 @@ export function fatesStatement(
   const text = `select coalesce(${fateAs('event_id')}, ${fateAs('second_id')},
   (select 'removed' from ${names.table('processed_events')} p where consumer = ${quoteLiteral(names.schema)}
     and p.event_id = given.event_id and p.second_id = given.second_id is not false),
-  case when date_trunc('milliseconds', sent_since) <= $2::timestamptz or ${coverageSql(names, 'given')} is not null then 'again' else 'absent' end)
+  case when date_trunc('milliseconds', sent_since) <= $2::timestamptz or ${coverageSql(names, 'given')} = 'certain' then 'again' else 'absent' end)
 from (select *, ${secondIdSql} second_id from (select $1::text topic, $3::text origin) named,
   unnest($4::uuid[], $5::text[], $6::text[], $7::timestamptz[], $8::bigint[], $9::timestamptz[])
     with ordinality listed(event_id, key, type, created_at, outbox_id, sent_since, position)) given order by position`
