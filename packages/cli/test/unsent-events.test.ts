@@ -31,6 +31,8 @@ it.each([
   ['is paused in the outbox', { status: `'pending'`, published_at: 'null' }, []],
   ['is a dead letter in the outbox', deadLetter, ['--query', rowsOf('a1 b1')]],
   ['has only just become due', { ready_at: `now() + interval '1 minute'` }, []],
+  ['has only just been published', {}, []],
+  ['the broker has not delivered for an hour', { published_at: anHourAgo.created_at }, []],
 ])('an old event that %s has not taken effect before a rebuild, but has before the next', async (_, columns, flags) => {
   const { marksOf, billing } = await withOlderEvent(columns)
   expect(await marksOf(...flags)).toBe('a first,b again')
@@ -38,9 +40,39 @@ it.each([
   expect(await marksOf(...flags)).toBe('a again,b again')
 })
 
-it('an old event that was published long ago may have taken effect', async () => {
-  expect(await (await withOlderEvent({})).marksOf()).toBe('a again,b again')
+const minutesAgo = (minutes: number): string => `now() - interval '${String(minutes)} minutes'`
+
+const start = minutesAgo(30)
+it.each([
+  ['has begun to read at a time', `insert into inbox_billing.sources values ('kafka', 'orders', 'time', ${start})`],
+  ['has taken over a group', `insert into inbox_billing.sources values ('kafka', 'orders', 'position', ${start})`],
+  ['skips what is older than a time', `update inbox_billing.starts set skips_before = ${start}`],
+])('if a consumer %s, only an event that was published before its start counts as handled', async (_, statement) => {
+  for (const [published_at, mark] of [
+    [minutesAgo(40), 'again'],
+    [minutesAgo(20), 'first'],
+  ] as const) {
+    const { marksOf, billing } = await withOlderEvent({ published_at })
+    await billing.pool.query(statement)
+    expect(await marksOf()).toBe(`a ${mark},b again`)
+  }
 })
+
+it.each([
+  ['was published before that', { published_at: minutesAgo(40) }, 'again'],
+  ['was marked as published a moment after that', { published_at: minutesAgo(29.9) }, 'again'],
+  ['was delayed, and published before that', { ready_at: minutesAgo(41), published_at: minutesAgo(40) }, 'again'],
+  ['has only just been published', {}, 'first'],
+  ['was created after every purged event', { created_at: minutesAgo(45), published_at: minutesAgo(40) }, 'first'],
+])(
+  'if the inbox has purged what it handled half an hour ago, an absent event that %s is marked accordingly',
+  async (_, columns, mark) => {
+    const { marksOf, billing } = await withOlderEvent(columns)
+    await billing.pool.query(`insert into inbox_billing.purged_topics values ('orders', ${minutesAgo(50)}, ${minutesAgo(30)});
+    update inbox_billing.events set created_at = ${minutesAgo(49)}`)
+    expect(await marksOf()).toBe(`a ${mark},b again`)
+  },
+)
 
 it('an unsent event has not taken effect just because an earlier backfill of another outbox covers its row id', async () => {
   const { marksOf, billing } = await withOlderEvent({ status: `'pending'`, published_at: 'null' })

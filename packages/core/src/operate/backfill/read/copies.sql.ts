@@ -26,8 +26,8 @@ const headersSql =
 
 const isDelayed = 'requeues = 0 and ready_at > created_at'
 
-/** The earliest time at which a relay can have sent the event `e`, as text. It is null if the event is not published. */
-export const sentSinceSql = `case when e.status = 'published' then to_json(greatest(e.created_at, e.ready_at)) #>> '{}' end`
+/** When a relay has sent the event `e`, as text. It is null if the event is not published. */
+export const sentAtSql = `case when e.status = 'published' then to_json(e.published_at) #>> '{}' end`
 
 export const retainedSql = (names: Names, { topic, since }: CopiedSource): string =>
   `${names.table('events')} e where topic = ${quoteLiteral(topic)} and status <> 'scheduled'
@@ -45,8 +45,8 @@ export interface Copy {
   readonly createdAt?: string
   readonly eventId?: string
   readonly outboxId?: string
-  /** See `sentSinceSql`. */
-  readonly sentSince?: string | null
+  /** See `sentAtSql`. */
+  readonly sentAt?: string | null
 }
 
 export const listsOf = <T>(copies: readonly T[], properties: readonly (keyof T)[]): unknown[][] =>
@@ -73,7 +73,7 @@ export function openStatement(names: Names, source: CopiedSource, columns: reado
     return declare(`select query.key::text "key", query.type::text "type", to_json(query.payload)::text payload, 'application/json' content_type,
   ${columns.includes('headers') ? headersSql : 'null'}::text headers from ${asTableSql(source.query)}`)
   return declare(`select e.key, e.type, e.payload, e.content_type, e.headers::text, to_json(e.created_at) #>> '{}' created_at, e.event_id, e.id,
-  ${sentSinceSql} sent_since from (
+  ${sentAtSql} sent_at from (
   select id, case when ${isDelayed} then ready_at else max(created_at) filter (where not (${isDelayed})) over (partition by key order by id) end place
   from ${retainedSql(names, source)} and (${isErasedSql}) is not true order by place, id) listed
 cross join lateral (select * from ${names.table('events')} where id = listed.id offset 0) e`)
@@ -88,7 +88,7 @@ export const closeStatement: Statement = { text: 'close inorder_backfill', value
 export function readCopies(topic: string, rows: readonly Row[]): Copy[] {
   return rows
     .filter(([part]) => part === '0')
-    .map(([, key, type, payload, contentType, headers, createdAt, eventId, outboxId, sentSince]) => {
+    .map(([, key, type, payload, contentType, headers, createdAt, eventId, outboxId, sentAt]) => {
       return {
         topic,
         key,
@@ -99,7 +99,7 @@ export function readCopies(topic: string, rows: readonly Row[]): Copy[] {
         createdAt,
         eventId,
         outboxId,
-        sentSince,
+        sentAt,
       } as Copy
     })
 }

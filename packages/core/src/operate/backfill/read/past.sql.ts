@@ -5,7 +5,7 @@ import { unnamedOrigin } from '../../../postgres/schema/origin.sql.ts'
 import { isErasedSql, isSkippedSql, mayBeDuplicateSql } from '../../../postgres/schema/rows.sql.ts'
 import { secondIdSql } from '../../../postgres/schema/schemas.sql.ts'
 import type { Backfill } from '../backfill-parts.ts'
-import { type Copy, declareSql, listsOf, sentSinceSql } from './copies.sql.ts'
+import { type Copy, declareSql, listsOf, sentAtSql } from './copies.sql.ts'
 
 /**
  * Whether event `e` has taken effect, or may have. A copy that waits still knows whether its event had taken effect before the last
@@ -17,20 +17,24 @@ const tookEffectSql = ({ quotedSchema }: Names): string =>
 
 /** What an inbox knows about the effects of a topic. */
 export interface Past {
-  /** The inbox may lack a handled event that was created up to this time. */
-  readonly unknownUntil: string
+  /** The consumer has left out the messages before this time, through `startAt` or because another program has had them. */
+  readonly startedAt: string | null
   /** The events that still wait for their first effect. */
   readonly waiting: readonly (readonly [key: string, type: string | null])[]
 }
 
 /**
  * Reads `Past`, or no row if no event of the topic $1 has ever taken effect. `waiting` leaves out the rows behind the id $2.
+ *
+ * A consumer that has taken over a group knows its start only roughly, so its oldest event limits that time.
  * It may read the whole inbox. Locks: none.
  */
 export function pastStatement(names: Names, topic: string, lastId: string | undefined): Statement {
-  const ofTopic = (table: string): string => `from ${names.quotedSchema}.${table} e where topic = $1::text`
-  const text = `select jsonb_build_object('unknownUntil', greatest((select newest_created_at ${ofTopic('purged_topics')}),
-    (select max(cut_at) ${ofTopic('covered')}), (select min(created_at) - interval '1 microsecond' ${ofTopic('events')})),
+  const schema = names.quotedSchema
+  const ofTopic = (table: string): string => `from ${schema}.${table} e where topic = $1::text`
+  const text = `select jsonb_build_object('startedAt', greatest((select max(skips_before) ${ofTopic('starts')}), (select drops_before from ${schema}.record),
+    (select case when began = 'time' then began_at when began_at <= read_from then least(began_at, (select min(created_at) ${ofTopic('events')})) end
+      from ${schema}.sources order by name <> $1::text, read_from limit 1)),
   'waiting', array(select distinct array[key, type] ${ofTopic('events')} and status <> 'published' and (id > $2::bigint) is not true
     and not (${tookEffectSql(names)})))
 where exists (select ${ofTopic('purged_topics')}) or exists (select ${ofTopic('events')} and ${tookEffectSql(names)})`
@@ -48,31 +52,36 @@ where exists (select ${ofTopic('purged_topics')}) or exists (select ${ofTopic('e
  */
 export type CopyFate = 'again' | 'removed' | 'pending' | 'ended' | 'absent'
 
-export type FatedEvent = Pick<Copy, 'eventId' | 'key' | 'type' | 'createdAt' | 'outboxId' | 'sentSince'>
+export type FatedEvent = Pick<Copy, 'eventId' | 'key' | 'type' | 'createdAt' | 'outboxId' | 'sentAt'>
 
 /**
- * Answers with the `CopyFate` of each event. An event that the inbox lacks may have taken effect if the latest backfill stands for it, or
- * if it was sent so long ago that the inbox may have purged it. A message has its time only in milliseconds.
+ * Answers with the `CopyFate` of each event. An event that the inbox lacks may have taken effect if the latest backfill stands for it, if
+ * it was sent before the consumer's start, or if the inbox may have purged it.
  *
- * Parameters: $1 the topic, $2 `unknownUntil`, $3 the origin, $4 to $9 lists. Indexes: the event ids, and those of `covered`. Locks: none.
+ * A relay stores `published_at` after the broker has got an event, and by another clock. So a purged event can seem to be sent after the
+ * last purged event was handled, but it is nearer to that time than to the present. A message has its time only in milliseconds.
+ *
+ * Parameters: $1 the topic, $2 `startedAt`, $3 the origin, $4 to $9 lists. Indexes: the event ids, and those of `covered`. Locks: none.
  */
 export function fatesStatement(
   { inbox: { names }, topic, origin }: Backfill,
-  until: string,
+  { startedAt }: Pick<Past, 'startedAt'>,
   events: readonly FatedEvent[],
 ): Statement {
   const fate = `case when ${isErasedSql} then 'removed' when ${tookEffectSql(names)} then 'again' when e.status = 'pending' then 'pending' else 'ended' end`
   const fateAs = (id: string): string =>
     `(select ${fate} from ${names.table('events')} e where e.event_id = given.${id} and e.topic = given.topic)`
+  const mayBePurged = `exists (select from ${names.quotedSchema}.purged_topics t where t.topic = given.topic
+    and date_trunc('milliseconds', created_at) <= newest_created_at and sent_at - newest_published_at <= statement_timestamp() - sent_at)`
   const text = `select coalesce(${fateAs('event_id')}, ${fateAs('second_id')},
   (select 'removed' from ${names.table('processed_events')} p where consumer = ${quoteLiteral(names.schema)}
     and p.event_id = given.event_id and p.second_id = given.second_id is not false),
-  case when date_trunc('milliseconds', sent_since) <= $2::timestamptz or ${coverageSql(names, 'given')} = 'certain' then 'again' else 'absent' end)
+  case when sent_at < $2::timestamptz or ${mayBePurged} or ${coverageSql(names, 'given')} = 'certain' then 'again' else 'absent' end)
 from (select *, ${secondIdSql} second_id from (select $1::text topic, $3::text origin) named,
   unnest($4::uuid[], $5::text[], $6::text[], $7::timestamptz[], $8::bigint[], $9::timestamptz[])
-    with ordinality listed(event_id, key, type, created_at, outbox_id, sent_since, position)) given order by position`
-  const lists = listsOf(events, ['eventId', 'key', 'type', 'createdAt', 'outboxId', 'sentSince'])
-  return { text, values: [topic, until, origin, ...lists] }
+    with ordinality listed(event_id, key, type, created_at, outbox_id, sent_at, position)) given order by position`
+  const lists = listsOf(events, ['eventId', 'key', 'type', 'createdAt', 'outboxId', 'sentAt'])
+  return { text, values: [topic, startedAt, origin, ...lists] }
 }
 
 export interface NewestEvent extends FatedEvent {
@@ -85,13 +94,13 @@ export interface NewestEvent extends FatedEvent {
 export function openNewestEventsStatement(names: Names, topic: string): Statement {
   const group = 'key, type, case when key is null then id end'
   const text =
-    declareSql(`select distinct on (${group}) key, type, to_json(created_at) #>> '{}', event_id, id, ${sentSinceSql}, status in ('held', 'failed')
+    declareSql(`select distinct on (${group}) key, type, to_json(created_at) #>> '{}', event_id, id, ${sentAtSql}, status in ('held', 'failed')
 from ${names.table('events')} e where topic = ${quoteLiteral(topic)} and status <> 'scheduled' order by ${group}, id desc`)
   return { text, values: [] }
 }
 
 export const readNewestEvents = (rows: readonly Row[]): NewestEvent[] =>
   rows.map(
-    ([key, type, createdAt, eventId, outboxId, sentSince, isDead]) =>
-      ({ key, type, createdAt, eventId, outboxId, sentSince, isDead: isDead === 't' }) as NewestEvent,
+    ([key, type, createdAt, eventId, outboxId, sentAt, isDead]) =>
+      ({ key, type, createdAt, eventId, outboxId, sentAt, isDead: isDead === 't' }) as NewestEvent,
   )

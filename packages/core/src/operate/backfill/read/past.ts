@@ -23,10 +23,14 @@ export async function readPast(tx: SqlSession, { inbox, topic }: Backfill, lastI
 }
 
 /** It asks on a connection of its own, which still sees the rows that the backfill's transaction has locked and deleted. */
-export async function fatesOf(part: Backfill, events: readonly FatedEvent[], until = '-infinity'): Promise<CopyFate[]> {
+export async function fatesOf(
+  part: Backfill,
+  events: readonly FatedEvent[],
+  past: Pick<Past, 'startedAt'> = { startedAt: null },
+): Promise<CopyFate[]> {
   const fates: CopyFate[] = []
   for (const page of splitBySize(events, rowsOfAPage, () => 0))
-    for (const [fate] of await askEnd(part.inbox, fatesStatement(part, until, page))) fates.push(fate as CopyFate)
+    for (const [fate] of await askEnd(part.inbox, fatesStatement(part, past, page))) fates.push(fate as CopyFate)
   return fates
 }
 
@@ -38,7 +42,7 @@ export async function listUnhandled(snapshot: SqlSession, part: Backfill, past: 
   const unhandled: NewestEvent[] = []
   for await (const rows of pagesOf(snapshot, openNewestEventsStatement(outbox.names, topic))) {
     const events = readNewestEvents(rows).filter(({ type }) => replicas.some((set) => canHandle(set, { topic, type })))
-    const fates = await fatesOf(part, events, past.unknownUntil)
+    const fates = await fatesOf(part, events, past)
     unhandled.push(...events.filter((_, at) => isUnhandled(fates[at])))
   }
   return unhandled
@@ -53,13 +57,13 @@ export interface Repeats {
 
 export const noRepeats: Repeats = { of: () => Promise.resolve([]), absent: 0 }
 
-export function repeatsOfEvents(part: Backfill, { unknownUntil }: Past): Repeats {
-  return { of: async (page) => (await fatesOf(part, page, unknownUntil)).map((fate) => fate === 'again'), absent: 0 }
+export function repeatsOfEvents(part: Backfill, past: Past): Repeats {
+  return { of: async (page) => (await fatesOf(part, page, past)).map((fate) => fate === 'again'), absent: 0 }
 }
 
 /** A row of a query repeats the past, unless an event of its key and type has still not taken effect, because the row replaces that event. */
 export async function repeatsOfRows(part: Backfill, past: Past, unhandled: readonly NewestEvent[]): Promise<Repeats> {
-  const fates = await fatesOf(part, unhandled, past.unknownUntil)
+  const fates = await fatesOf(part, unhandled, past)
   const pairs = unhandled.filter((_, at) => isUnhandled(fates[at])).map(({ key, type }) => [key, type])
   const fresh = new Set([...past.waiting, ...pairs].map((pair) => JSON.stringify(pair)))
   return {
