@@ -44,24 +44,29 @@ const minutesAgo = (minutes: number): string => `now() - interval '${String(minu
 
 const start = minutesAgo(30)
 it.each([
-  ['has begun to read at a time', `insert into inbox_billing.sources values ('kafka', 'orders', 'time', ${start})`],
-  ['has taken over a group', `insert into inbox_billing.sources values ('kafka', 'orders', 'position', ${start})`],
-  ['skips what is older than a time', `update inbox_billing.starts set skips_before = ${start}`],
-])('if a consumer %s, only an event that was published before its start counts as handled', async (_, statement) => {
-  for (const [published_at, mark] of [
-    [minutesAgo(40), 'again'],
-    [minutesAgo(20), 'first'],
-  ] as const) {
-    const { marksOf, billing } = await withOlderEvent({ published_at })
-    await billing.pool.query(statement)
-    expect(await marksOf()).toBe(`a ${mark},b again`)
-  }
-})
+  ['has begun to read at a time', 'time', 'again'],
+  ['has begun at the oldest message, and skips those before a time', 'oldest', 'again'],
+  ['has taken over a queue, which may still have the event', 'position', 'first'],
+])(
+  'if a consumer %s (%s), an absent event from before its start is %s, and a later one is first',
+  async (_, began, before) => {
+    for (const [published_at, mark] of [
+      [minutesAgo(40), before],
+      [minutesAgo(20), 'first'],
+    ] as const) {
+      const { marksOf, billing } = await withOlderEvent({ published_at })
+      await billing.pool.query(`insert into inbox_billing.sources values ('any', 'orders', '${began}', ${began === 'oldest' ? 'null' : start});
+      update inbox_billing.starts set skips_before = ${began === 'time' ? 'null' : start}`)
+      expect(await marksOf()).toBe(`a ${mark},b again`)
+    }
+  },
+)
 
 it.each([
   ['was published before that', { published_at: minutesAgo(40) }, 'again'],
   ['was marked as published a moment after that', { published_at: minutesAgo(29.9) }, 'again'],
   ['was delayed, and published before that', { ready_at: minutesAgo(41), published_at: minutesAgo(40) }, 'again'],
+  ['was published ten minutes after that', { published_at: minutesAgo(20) }, 'first'],
   ['has only just been published', {}, 'first'],
   ['was created after every purged event', { created_at: minutesAgo(45), published_at: minutesAgo(40) }, 'first'],
 ])(

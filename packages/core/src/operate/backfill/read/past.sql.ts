@@ -17,7 +17,7 @@ const tookEffectSql = ({ quotedSchema }: Names): string =>
 
 /** What an inbox knows about the effects of a topic. */
 export interface Past {
-  /** The consumer has left out the messages before this time, through `startAt` or because another program has had them. */
+  /** The consumer has left out the messages before this time, through `startAt`. */
   readonly startedAt: string | null
   /** The events that still wait for their first effect. */
   readonly waiting: readonly (readonly [key: string, type: string | null])[]
@@ -26,15 +26,15 @@ export interface Past {
 /**
  * Reads `Past`, or no row if no event of the topic $1 has ever taken effect. `waiting` leaves out the rows behind the id $2.
  *
- * A consumer that has taken over a group knows its start only roughly, so its oldest event limits that time.
+ * A consumer that has taken over a group or a queue has no `startedAt`, because an older message may still wait there.
  * It may read the whole inbox. Locks: none.
  */
 export function pastStatement(names: Names, topic: string, lastId: string | undefined): Statement {
   const schema = names.quotedSchema
   const ofTopic = (table: string): string => `from ${schema}.${table} e where topic = $1::text`
-  const text = `select jsonb_build_object('startedAt', greatest((select max(skips_before) ${ofTopic('starts')}), (select drops_before from ${schema}.record),
-    (select case when began = 'time' then began_at when began_at <= read_from then least(began_at, (select min(created_at) ${ofTopic('events')})) end
-      from ${schema}.sources order by name <> $1::text, read_from limit 1)),
+  const text = `select jsonb_build_object('startedAt', (select case began when 'time' then began_at
+      when 'oldest' then greatest((select max(skips_before) ${ofTopic('starts')}), (select drops_before from ${schema}.record where joined_at >= read_from)) end
+    from ${schema}.sources order by name <> $1::text, read_from limit 1),
   'waiting', array(select distinct array[key, type] ${ofTopic('events')} and status <> 'published' and (id > $2::bigint) is not true
     and not (${tookEffectSql(names)})))
 where exists (select ${ofTopic('purged_topics')}) or exists (select ${ofTopic('events')} and ${tookEffectSql(names)})`
@@ -58,8 +58,9 @@ export type FatedEvent = Pick<Copy, 'eventId' | 'key' | 'type' | 'createdAt' | '
  * Answers with the `CopyFate` of each event. An event that the inbox lacks may have taken effect if the latest backfill stands for it, if
  * it was sent before the consumer's start, or if the inbox may have purged it.
  *
- * A relay stores `published_at` after the broker has got an event, and by another clock. So a purged event can seem to be sent after the
- * last purged event was handled, but it is nearer to that time than to the present. A message has its time only in milliseconds.
+ * A relay stores `published_at` after the broker has got an event, and by another clock. So a purged event can seem to be sent up to a
+ * minute after the last purged event was handled. With a short retention it must also be nearer to that time than to the present.
+ * A message has its time only in milliseconds.
  *
  * Parameters: $1 the topic, $2 `startedAt`, $3 the origin, $4 to $9 lists. Indexes: the event ids, and those of `covered`. Locks: none.
  */
@@ -72,7 +73,7 @@ export function fatesStatement(
   const fateAs = (id: string): string =>
     `(select ${fate} from ${names.table('events')} e where e.event_id = given.${id} and e.topic = given.topic)`
   const mayBePurged = `exists (select from ${names.quotedSchema}.purged_topics t where t.topic = given.topic
-    and date_trunc('milliseconds', created_at) <= newest_created_at and sent_at - newest_published_at <= statement_timestamp() - sent_at)`
+    and date_trunc('milliseconds', created_at) <= newest_created_at and sent_at - newest_published_at <= least(statement_timestamp() - sent_at, interval '1 minute'))`
   const text = `select coalesce(${fateAs('event_id')}, ${fateAs('second_id')},
   (select 'removed' from ${names.table('processed_events')} p where consumer = ${quoteLiteral(names.schema)}
     and p.event_id = given.event_id and p.second_id = given.second_id is not false),
