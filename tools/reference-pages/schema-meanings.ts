@@ -57,6 +57,18 @@ export const tableMeanings: TableMeanings = {
       began_at: 'When a relay was about to send that event, or when that migration ran.',
     },
   },
+  brokers: {
+    text: 'The brokers to which each relay group has published in the last 30 days. A relay [with another broker](../topics/run-a-relay.md#a-relay-with-another-broker) publishes nothing. An inbox does not have this table.',
+    columns: {
+      relay_group: 'The relay group.',
+      hosts: 'The host names of the broker, without ports, joined by commas.',
+      id: 'The id of the broker. It is empty if the broker has not told it.',
+      seen_at: 'When a relay last stored this row, which it does once in every lease.',
+      seen_by: 'That relay. It is null in a row that a person has inserted.',
+      seen_on:
+        'The start of the database server and the name of the database at that time, which tell a copy of the database from the original.',
+    },
+  },
   retentions: {
     text: 'How long each relay group keeps its published events. The rows stay when the group stops.',
     columns: {

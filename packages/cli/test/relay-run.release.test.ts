@@ -153,6 +153,7 @@ describe('probes', () => {
         schema: { ok: true },
         database: { ok: true },
         lease: { ok: true },
+        broker: { ok: true },
         loop: { ok: true },
       },
     })
@@ -161,6 +162,20 @@ describe('probes', () => {
     expect([asked.answers.post.status, asked.answers.post.headers.get('allow')]).toEqual([405, 'GET, HEAD'])
     expect(asked.answers.other.status).toBe(404)
     expect(asked.stderr).toMatch(/warn {2}own is unavailable: Error: ECONNREFUSED broker\. Its events wait/)
+  })
+
+  test('keep a relay with another broker alive, but not ready', async () => {
+    await fixture.pool.query(`insert into outbox.brokers (relay_group, hosts, id, seen_on)
+      values ('default', 'broker.example.com', '', concat(extract(epoch from pg_postmaster_start_time()), ' ', current_database()))`)
+    const laptop = config(
+      `inner.publish, identity: { hosts: () => ['localhost'] }`,
+      `http: { port: 0, host: '127.0.0.1' }`,
+    )
+    const { answers } = await whileItRuns(laptop, (base) =>
+      Promise.all([fetch(`${base}/livez`), fetch(`${base}/readyz`)]),
+    )
+    expect(answers.map(({ status }) => status)).toEqual([200, 503])
+    expect(await answers[1].text()).toContain('the relay stands by')
   })
 
   /** Asks while the relay runs in this process, then interrupts it. */
@@ -174,11 +189,9 @@ describe('probes', () => {
       cwd: folderWithConfig(source),
       interrupt,
       async onText(text, all) {
-        if (
-          !/owns \d+ of 256|is unavailable/.test(text) ||
-          !/owns[\s\S]*is unavailable|is unavailable[\s\S]*owns/.test(all)
-        )
-          return
+        const hasTried = /is unavailable|stands by/
+        if (answers !== undefined || !(/owns \d+ of 256/.test(text) || hasTried.test(text))) return
+        if (!all.includes('owns') || !hasTried.test(all)) return
         answers = await ask(/answers at (\S+)/.exec(all)?.[1] ?? '')
         interrupt.abort(new Error('Ctrl-C'))
       },

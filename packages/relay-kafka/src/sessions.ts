@@ -23,6 +23,8 @@ export interface Sessions {
 /** How a client library reaches the cluster. */
 export interface Cluster {
   readonly access: Access
+  /** The configured brokers, each as `host:port`. */
+  readonly brokers: () => readonly string[] | Promise<readonly string[]>
   /** @throws the client's error, or the reason of the first signal that aborts. */
   readonly open: (signals: readonly AbortSignal[]) => Promise<Session>
 }

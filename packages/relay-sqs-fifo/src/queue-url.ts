@@ -38,3 +38,9 @@ export async function addressOf({
   const { protocol, hostname, port } = await config.endpoint()
   return `${protocol}//${hostname}${port === undefined ? '' : `:${port}`}`
 }
+
+/** All endpoints of a region reach the same queues, so they count as one host. An address is a region, or the URL of an endpoint. */
+export function hostOf(address: string): string {
+  const region = /(?:^|\.)([a-z]{2,4}(?:-[a-z]+)+-\d)(?:$|\.vpce\.|\.amazonaws\.|\.api\.aws)/.exec(address)?.[1]
+  return region === undefined ? (URL.parse(address)?.hostname ?? address) : `${region}.amazonaws.com`
+}

@@ -1,6 +1,6 @@
 import type { ManyHealth } from '@inorder/core/many'
 import { messageOf } from '../message-of.ts'
-import { liveness, type Probe } from './probes.ts'
+import { liveness, type Probe, standsBy } from './probes.ts'
 
 /** The answer of a process with many outboxes. */
 export interface ManyProbe extends Probe {
@@ -17,15 +17,17 @@ export function manyLiveness(health: ManyHealth, findMs: number): ManyProbe {
   })
 }
 
-/** One outbox that cannot be used is no reason to take the process away from the others. */
+/** One outbox that cannot be used is no reason to take the process away from the others, but another broker must stop a rolling deployment. */
 export function manyReadiness(health: ManyHealth): ManyProbe {
   const { state, list, outboxes, unavailable } = health
   const isUsable = outboxes === 0 || unavailable.length < outboxes
+  const [refused] = Object.entries(health.relays).find(([, relay]) => relay.standsBy) ?? []
   return answer(health, {
     running: state === 'running' ? { ok: true } : { ok: false, why: `the process is ${state}` },
     list:
       list.ok || outboxes > 0 ? { ok: true } : { ok: false, why: `no outbox is known yet: ${messageOf(list.cause)}` },
     outboxes: isUsable ? { ok: true } : { ok: false, why: 'no outbox can be used' },
+    broker: refused === undefined ? { ok: true } : { ok: false, why: `${refused}: ${standsBy}` },
   })
 }
 

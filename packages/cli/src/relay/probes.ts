@@ -17,14 +17,19 @@ export function liveness(health: RelayHealth, findMs: number): Probe {
   })
 }
 
+export const standsBy = 'the relay stands by, because its group has another broker'
+
 /** Whether the relay publishes, or would with an available broker. */
 export function readiness(health: RelayHealth, findMs: number): Probe {
+  const isUnchecked = health.publisher.state === 'connecting' && health.publisher.cause === undefined
   return probe({
     running: check(health.state === 'running', `the relay is ${health.state}`),
     // A relay starts only with a schema that it can use, and later migrations only add to it.
     schema: check(health.state === 'running', 'not checked before the relay has started'),
     database: check(health.database.ok, 'a statement of the relay fails'),
     lease: check(health.leaseHolds, 'the relay has no lease'),
+    // With another broker it must not be ready even for a moment, or a rolling deployment would stop the old relays.
+    broker: health.standsBy ? check(false, standsBy) : check(!isUnchecked, 'the relay has not checked its broker yet'),
     loop: check(health.live && loopRuns(health, findMs), 'the relay is stuck'),
   })
 }

@@ -86,6 +86,8 @@ export function logEntryOf(
         return entry('info', message, { destination, open })
       }
       const cause = textOf(signal.cause)
+      if (signal.standsBy === true)
+        return entry('warn', `this relay stands by. ${cause}`, { destination, open, standsBy: true })
       const message =
         terms.isInbox && destination !== '*'
           ? `events wait in the inbox, and so do the later events of their keys: ${briefly(signal.cause, textOf)}`

@@ -10,6 +10,8 @@ export interface RelayHealth {
   /** False while a statement of the relay fails; it is retried forever. The cause is the latest one. */
   readonly database: { readonly ok: boolean; readonly cause: unknown }
   readonly publisher: { readonly state: string; readonly cause: unknown }
+  /** True while the relay takes no slots, because its group does not know its broker. The cause of `publisher` names both brokers. */
+  readonly standsBy: boolean
   /** Unavailable destinations, and since how many ms. A relay that has stepped aside lists itself here, as `this process`. */
   readonly unavailable: readonly { readonly destination: string; readonly forMs: number; readonly cause: unknown }[]
   readonly leaseHolds: boolean
@@ -47,6 +49,7 @@ export function readRelayHealth({
     relay: stages?.lease.relay,
     database: { ok: databaseErrors.size === 0, cause: [...databaseErrors.values()].at(-1) },
     publisher: { state: stages?.link.state ?? 'closed', cause: stages?.link.cause },
+    standsBy: stages?.link.standby !== undefined,
     unavailable: (stages?.scheduler.breakers.open() ?? [])
       .concat(stages?.trouble?.breaker ?? [])
       .map(({ destination, sinceMs, cause }) => ({

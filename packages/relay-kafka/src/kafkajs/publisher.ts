@@ -30,6 +30,7 @@ export function kafkaPublisher(options: KafkaPublisherOptions): Publisher {
   const compression = CompressionTypes[compressions[settings.compression]]
   return createPublisher(settings, {
     access: accessOf(config),
+    brokers: () => (typeof config.brokers === 'function' ? config.brokers() : config.brokers),
     open: (signals) => openKafkaJsSession({ ...settings, config, compression }, signals),
   })
 }

@@ -1,30 +1,21 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { withoutFlushSql } from '../../postgres/connection/session.sql.ts'
-import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
-
-export interface Broker {
-  readonly hosts: string
-  /** Empty if the broker has not told it. */
-  readonly id: string
-}
-
-export interface KnownBroker extends Broker {
-  readonly seenAtMs: number
-  /** False in a copy of the database, and from a restart or a failover of its server until a relay has stored the broker again. */
-  readonly isOfThisDatabase: boolean
-  /** Whether another relay of the group publishes now. */
-  readonly isInUse: boolean
-}
+import { type Names, quoteBody, quoteLiteral } from '../../postgres/schema/names.ts'
+import type { Broker, KnownBroker } from './judge-broker.ts'
 
 /** No copy has this value, whether it comes from a dump, a template, a snapshot or a branch. */
 const thisDatabaseSql = `concat(extract(epoch from pg_postmaster_start_time()), ' ', current_database())`
 
-/** Lists the brokers of a group, the latest first. Parameters: $1 relay group, $2 this relay. Reads `brokers` and `relays`. Locks: none. */
+/**
+ * Lists the brokers of a group, the latest first. Parameters: $1 relay group, $2 this relay. Reads `brokers` and `relays`. Locks: none.
+ *
+ * A relay of version 0.12 never stores its broker, so it does not count as a user of any.
+ */
 export function knownBrokersStatement(names: Names, group: string, relay: string): Statement {
   const text = `select hosts, id, extract(epoch from seen_at) * 1000, seen_on = ${thisDatabaseSql},
-  exists (select from ${names.table('relays')} r where r.relay_group = $1 and r.id <> $2 and r.expires_at > clock_timestamp()
-    and (r.id = b.seen_by or r.state ->> 'publisher' = 'ready'))
-from ${names.table('brokers')} b where relay_group = $1 order by seen_at desc`
+  exists (select from ${names.table('relays')} r where r.relay_group = $1::text and r.id <> $2::text and r.expires_at > clock_timestamp()
+    and (r.id = b.seen_by or r.state -> 'storesBroker' is not null))
+from ${names.table('brokers')} b where relay_group = $1::text order by seen_at desc`
   return { text, values: [group, relay] }
 }
 
@@ -48,7 +39,7 @@ export function storeBrokerStatement(
   group: string,
   relay: string,
   { hosts, id }: Broker,
-  replaced: readonly string[],
+  replaced: readonly string[] = [],
 ): Statement {
   const brokers = names.table('brokers')
   const text = `with forgotten as (delete from ${brokers} where (relay_group, hosts, id) in (
@@ -59,7 +50,16 @@ on conflict (relay_group, hosts, id) do update set seen_at = excluded.seen_at, s
   return { text, values: [group, relay, hosts, id, replaced] }
 }
 
-/** SQL with which a person lets a group publish to another broker. */
-export function allowBrokerSql(names: Names, group: string, { hosts, id }: Broker): string {
-  return `insert into ${names.table('brokers')} values (${[group, hosts, id].map(quoteLiteral).join(', ')});`
+const valuesSql = (group: string, { hosts, id }: Broker): string => [group, hosts, id].map(quoteLiteral).join(', ')
+
+/** The SQL with which a person lets a group publish to another broker. */
+export function allowBrokerSql(names: Names, group: string, own: Broker): string {
+  return `insert into ${names.table('brokers')} values (${valuesSql(group, own)}) on conflict do nothing;`
+}
+
+/** The same for all outboxes of a database that its role may change, because `relayMany` starts the relay of an idle outbox only later. */
+export function allowBrokerEverywhereSql(group: string, own: Broker): string {
+  const tables = `select c.oid from pg_class c join pg_attribute on attrelid = c.oid where relname = 'brokers' and attname = 'relay_group' and has_table_privilege(c.oid, 'insert')`
+  const insert = `format('insert into %s values (%L, %L, %L) on conflict do nothing', t, ${valuesSql(group, own)})`
+  return `do ${quoteBody(`declare t regclass; begin for t in ${tables} loop execute ${insert}; end loop; end`)};`
 }
