@@ -71,8 +71,8 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   QUEUE_UNSAFE: {
     happened:
-      'A consumer did not start, or a relay did not publish, because a setting of the broker could lose or reorder events.',
-    fix: 'Change the setting that the message names, or `accept` its risk. The README of each adapter describes the settings that it refuses.',
+      'A consumer did not start, or a relay did not publish, because a setting of the broker could lose or reorder events. Or the group of a relay has another broker.',
+    fix: 'Change the setting that the message names, or `accept` its risk. The README of each adapter describes the settings that it refuses. [A relay with another broker](../topics/run-a-relay.md#a-relay-with-another-broker) prints the statement that allows its broker.',
   },
   TOPICS_OVERLAP: {
     happened:
