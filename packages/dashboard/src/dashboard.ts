@@ -32,7 +32,7 @@ export function createDashboard(options: DashboardOptions): Dashboard {
   // With `authorize` it only signs forms.
   const secret = options.secret ?? randomBytes(16).toString('hex')
   const guard = authorize === undefined ? secretGuard(secret, actor) : authorizeGuard(authorize)
-  // Not a process warning: `--no-warnings` would hide the only way in.
+  // This line does not go through `warn`, because a listener for process warnings could send the secret to another service.
   if (authorize === undefined && options.secret === undefined)
     console.warn(
       `The Inorder dashboard has no option \`authorize\`. To enter, end its address with ${folder}?secret=${secret}`,

@@ -103,12 +103,12 @@ describe('redact', () => {
     ['returns text', () => 'hidden'],
     ['throws', ({ payload }) => JSON.parse(new TextDecoder().decode(payload ?? undefined)) as unknown],
   ])('that %s shows nothing, and the log says why', async (_, redact) => {
-    const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined)
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
     onTestFinished(() => warn.mockRestore())
     const page = await (await pageWith({ redact } as Partial<DashboardOptions>, 'event?id=1&content=yes')).text()
     expect(page).toContain('Headers and payload are not shown')
     expect(page).not.toContain('PRIVATE')
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('`redact` failed'))
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('`redact` failed'), 'InorderWarning')
   })
 
   it('changes what is shown', async () => {

@@ -1,5 +1,6 @@
 import type { Logger } from '@inorder/core'
 import { Logger as NestLogger } from '@nestjs/common'
+import { warn } from '@inorder/core/internal/kit'
 
 interface Logging {
   readonly logger?: Logger | undefined
@@ -16,7 +17,7 @@ function nestLogger(): Logger {
   const nest = new NestLogger('Inorder')
   function report(level: 'warn' | 'error', text: string): void {
     // An application with `logger: false` has no logger, and its failed events must not go unnoticed.
-    if ((nest.localInstance as unknown) === undefined) process.emitWarning(text, 'InorderWarning')
+    if ((nest.localInstance as unknown) === undefined) warn(text)
     else nest[level](text)
   }
   return {

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { checkOptions, numberOption, required, textOption } from '@inorder/core/adapter'
-import { reasonOf } from '@inorder/core/internal/kit'
+import { reasonOf, warn } from '@inorder/core/internal/kit'
 import type { TelemetryOptions } from './options.ts'
 import { createPrometheusText, prometheusContentType } from './prometheus-text.ts'
 import { createTelemetry, type Telemetry } from './telemetry.ts'
@@ -43,7 +43,7 @@ export function createMetrics(source: MetricsSource = {}, ...more: readonly Metr
 }
 
 function onSampleError(error: unknown, outbox: string): void {
-  process.emitWarning(`Cannot read the backlog of ${outbox} for the metrics: ${reasonOf(error)}`, 'InorderWarning')
+  warn(`Cannot read the backlog of ${outbox} for the metrics: ${reasonOf(error)}`)
 }
 
 /** What `serveMetrics` observes, and where it listens. */

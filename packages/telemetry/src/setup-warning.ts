@@ -1,6 +1,7 @@
 import { hasSubscribers, subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { RelayMessage } from '@inorder/core/internal/tools'
 import type { Meter } from '@opentelemetry/api'
+import { warn } from '@inorder/core/internal/kit'
 import { gaugeOf, observed } from './instruments.ts'
 import { metricNames } from './metric-names.ts'
 
@@ -32,7 +33,7 @@ export function watchSetup(meter: Meter, schema: string): { note(told: RelayMess
     const found = hasWarned ? undefined : problem()
     if (found === undefined) return
     hasWarned = true
-    process.emitWarning(`The metrics of "${schema}" ${found}`, 'InorderWarning')
+    warn(`The metrics of "${schema}" ${found}`)
   })
   return {
     note(told) {

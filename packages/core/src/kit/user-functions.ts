@@ -11,6 +11,7 @@
  */
 import { functionOption, type OptionRule } from './option-table.ts'
 import { messageText } from './error-text.ts'
+import { warn } from './warn.ts'
 import { printable } from './wording.ts'
 
 /** Longer than a query with a connection to open, and shorter than the 60 s after which a proxy answers in our place. */
@@ -73,23 +74,23 @@ export function withoutPromise<Given extends unknown[], Result>(
   call: (...given: Given) => Result,
   safe: Result,
 ): (...given: Given) => Result {
-  const warn = warnOnce(name)
+  const onFault = warnOnce(name)
   return (...given) => {
     const result = call(...given)
     if (!isPromise(result)) return result
-    warn(refusal(name, result))
+    onFault(refusal(name, result))
     return safe
   }
 }
 
 /** As `withoutPromise`, for a caller that cannot report an error: the safe result also replaces what the function throws. */
 export function withFallback<Result>(name: string, call: () => Result, safe: Result): () => Result {
-  const warn = warnOnce(name)
+  const onFault = warnOnce(name)
   return () => {
     try {
       return syncResult(name, call())
     } catch (cause) {
-      warn(cause)
+      onFault(cause)
       return safe
     }
   }
@@ -122,8 +123,8 @@ export function listener<Given extends unknown[]>(
   name: string,
   call: ((...given: Given) => unknown) | undefined,
 ): (...given: Given) => void {
-  const warn = warnOnce(name)
-  return (...given) => onRejection(call?.(...given), warn)
+  const onFault = warnOnce(name)
+  return (...given) => onRejection(call?.(...given), onFault)
 }
 
 /** Reports the first fault of the function `name` as a process warning. It may have one for each event. */
@@ -132,10 +133,7 @@ export function warnOnce(name: string): (cause: unknown) => void {
   return (cause) => {
     if (hasWarned) return
     hasWarned = true
-    process.emitWarning(
-      `Inorder continues without the result of ${name}: ${printable(messageText(cause))}`,
-      'InorderWarning',
-    )
+    warn(`Inorder continues without the result of ${name}: ${printable(messageText(cause))}`)
   }
 }
 

@@ -1,6 +1,7 @@
 import { inspect } from 'node:util'
 import { textOption, within } from '@inorder/core/adapter'
 import { redactForeign } from '@inorder/core/internal'
+import { warn } from '@inorder/core/internal/kit'
 import type { Guard } from './access.ts'
 import type { DashboardOptions } from '../options.ts'
 import { refusalPage } from './refusal-page.ts'
@@ -26,9 +27,8 @@ export function authorizeGuard(authorize: Authorize, deadlineMs: number = defaul
     if (actor !== undefined) return answer(request, actor)
     if (fault !== undefined && (fault !== warned.fault || Date.now() - warned.atMs >= repeatWarningMs)) {
       warned = { fault, atMs: Date.now() }
-      process.emitWarning(
+      warn(
         `The dashboard refused a visitor, because \`authorize\` ${fault}. It must return a name, or undefined to refuse.`,
-        'InorderWarning',
       )
     }
     return refusalPage(403, 'You may not enter: the option `authorize` refused this request.')

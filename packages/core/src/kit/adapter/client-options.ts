@@ -1,5 +1,6 @@
 import type { Problem } from '../../contract/errors.ts'
 import { reasonOf } from '../reason-of.ts'
+import { warn } from '../warn.ts'
 
 /**
  * What an adapter does with an option of its broker's client.
@@ -79,9 +80,8 @@ function namesOf(values: object | null | undefined): { all: Set<string>; methods
 /** Names all ignored options in one process warning. */
 export function warnOfIgnored(caller: string, paths: readonly string[]): void {
   if (paths.length === 0) return
-  process.emitWarning(
+  warn(
     `${caller} ignores ${[...new Set(paths)].join(', ')}. It uses only the client's options for reaching the server, such as address, TLS and login. Correct the others, or leave them out.`,
-    'InorderWarning',
   )
 }
 
