@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { aroundStatements, purposeOf } from '../../support/around-statements.ts'
+import { eraseUnpublished } from '../../support/erase-unpublished.ts'
 import { insertEvents, type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
 import { pause } from '../../support/pause.ts'
 
@@ -11,7 +12,7 @@ const inOneBatch = { batchBytes: 2 }
 const twoBytes = { payload: `(n || '!')::bytea` }
 
 const actions: readonly [string, (fixture: OutboxFixture) => Promise<unknown>, string[]][] = [
-  ['erase', ({ operator }) => operator.erase({ ids, status: 'pending' }), ['', '']],
+  ['erase', ({ pool }) => eraseUnpublished(pool, { ids, status: 'pending' }), ['', '']],
   ['discard', ({ operator }) => operator.discard({ ids }), []],
   ['reschedule', ({ operator }) => operator.reschedule({ ids }, { at: new Date(Date.now() + 3_600_000) }), []],
   ['a pause of the topic', ({ operator }) => operator.pause({ topic: 'orders' }, reason), []],
