@@ -204,3 +204,48 @@ describe('requeue', () => {
     expect(rows).toEqual([{ requeues: 1 }])
   })
 })
+
+describe('a requeue after a job has deleted published events with SQL', () => {
+  const hoursAgo = (hours: number): string => `now() - interval '${hours} hours'`
+  const oldFailed = { ...failed, created_at: hoursAgo(5) }
+  const oldPublished = { ...published, created_at: hoursAgo(4), published_at: hoursAgo(4) }
+  const job = `delete from outbox.events where status = 'published' and published_at < ${hoursAgo(1)}`
+
+  it.each([
+    ['no published event', 0],
+    ['newer published events', 2],
+  ])('leaves out a failed event whose successor is gone, if the job has left %s', async (_, left) => {
+    await using fixture = await outboxFixture()
+    await insertEvents(fixture.pool, 1, oldFailed)
+    await insertEvents(fixture.pool, 1, oldPublished)
+    await insertEvents(fixture.pool, left, { ...published, key: `'other'` })
+    await fixture.pool.query(job)
+    expect(await fixture.operator.requeue({ topic: 'orders' })).toMatchObject({ changed: 0, leftOut: 1, unproved: 1 })
+    expect(await fixture.operator.requeue({ topic: 'orders' }, { onlyInOrder: false })).toMatchObject({
+      changed: 1,
+      laterPublished: { mayHaveExpired: true },
+    })
+  })
+
+  it('takes a held event, and the failed events behind which nothing was deleted', async () => {
+    await using fixture = await outboxFixture()
+    await insertEvents(fixture.pool, 1, { ...oldFailed, key: `'held'`, status: `'held'` })
+    await insertEvents(fixture.pool, 1, oldFailed)
+    await insertEvents(fixture.pool, 1, oldPublished)
+    await insertEvents(fixture.pool, 1, { ...oldFailed, key: `'behind the gap'` })
+    await insertEvents(fixture.pool, 1, { ...published, key: `'other'` })
+    await insertEvents(fixture.pool, 1, { ...failed, key: `'new'` })
+    await fixture.pool.query(`${job}; select nextval('outbox.events_id_seq')`)
+    expect(await fixture.operator.requeue({ topic: 'orders' })).toMatchObject({ changed: 3, unproved: 1 })
+    expect((await fixture.pool.query(`select id from outbox.events where status = 'failed'`)).rows).toEqual([
+      { id: '2' },
+    ])
+  })
+})
+
+it('a requeue takes the failed events of a new outbox that has published nothing, however long its backlog is', async () => {
+  await using fixture = await outboxFixture()
+  await insertEvents(fixture.pool, 1, failed)
+  await insertEvents(fixture.pool, 10_001, { key: 'null' })
+  expect(await fixture.operator.requeue({ topic: 'orders' })).toMatchObject({ changed: 1, leftOut: 0 })
+})
