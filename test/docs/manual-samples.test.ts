@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { compileFunction } from 'node:vm'
-import { createOutbox, defineEvents, type EncodedEvent, fromPg } from '@inorder/core'
+import { createInbox, createOutbox, defineEvents, type EncodedEvent, fromPg } from '@inorder/core'
 import { permanent, retryIn, transient } from '@inorder/core/consumer'
 import { transform } from 'esbuild'
 import { describe, expect, onTestFinished, test } from 'vitest'
@@ -39,12 +39,24 @@ async function shop() {
     return outbox
   }
   await pool.query('create table invoices (order_id int, total int, paid_at timestamptz)')
-  const request = { uuid: randomUUID(), paidAt: new Date() }
-  const variables = { pool, events, fromPg, createOutbox: open, outbox: open({ events }), request }
+  const request = { uuid: randomUUID() }
+  const variables = {
+    pool,
+    events,
+    fromPg,
+    createOutbox: open,
+    outbox: open({ events }),
+    request,
+    createInbox,
+    client: fromPg(pool),
+  }
   return {
     ...order,
     open,
-    request: (heading: string) => () => run(publish.section(heading).blocks('ts'), variables),
+    request:
+      (heading: string, edit = (sample: string) => sample) =>
+      <T>(result?: string) =>
+        run<T>(publish.section(heading).blocks('ts').map(edit), variables, result),
     enqueue: (type: string, payload: object) =>
       pool.query(`select outbox.enqueue('orders', '7', $1, $2)`, [payload, type]),
     invoices: async () => (await pool.query<object>('select total, paid_at from invoices')).rows,
@@ -102,13 +114,33 @@ describe('a payment that is sent twice takes effect once', () => {
   })
 })
 
-test('a request with an event id keeps its place before a concurrent change, and its retry does not undo that change', async () => {
+test('a request with an idempotency key keeps its place before a concurrent change, and its retry does not undo that change', async () => {
   const order = await shop()
   const pay = order.request('If the request changes an existing row')
   const cancel = `update orders set status = 'cancelled'; select outbox.enqueue('orders', '7', '{}', 'order.cancelled')`
   await order.contest(pay, () => order.pool.query(cancel))
   await pay()
   expect([await order.status(), await order.consume()]).toEqual(['cancelled', ['order.paid', 'order.cancelled']])
+})
+
+test('a repeated request does not bring back a reminder that was cancelled, until its key is 14 days old and purged', async () => {
+  const order = await shop()
+  const remind = order.request('If the request changes an existing row', (sample) =>
+    sample.replace(`type: 'order.paid'`, `type: 'order.overdue', delayMs: 3_600_000`),
+  )
+  const reminders = async () =>
+    (await order.pool.query<{ id: string }>(`select event_id id from outbox.events where status = 'scheduled'`)).rows
+  await order.contest(remind, remind)
+  const [reminder, ...others] = await reminders()
+  const outbox = order.open({ events })
+  expect([await outbox.transaction((tx) => outbox.cancel(tx, reminder?.id ?? '')), others]).toEqual([true, []])
+  await remind()
+  expect(await reminders()).toEqual([])
+
+  const forgetOldRequests = await remind<() => Promise<number>>('forgetOldRequests')
+  expect(await forgetOldRequests()).toBe(0)
+  await order.pool.query(`update outbox.processed_events set processed_at = now() - interval '15 days'`)
+  expect(await forgetOldRequests()).toBe(1)
 })
 
 test('a repeated request gets the order that it created, even after that order has changed, and other contents are refused', async () => {

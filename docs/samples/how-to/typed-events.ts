@@ -1,9 +1,9 @@
-import { createOutbox, defineEvents, fromPg, type Receiver } from '@inorder/core'
+import { createInbox, createOutbox, defineEvents, fromPg, type Receiver } from '@inorder/core'
 import { createConsumer, type HandlersFor } from '@inorder/core/consumer'
 import pg from 'pg'
 import { z } from 'zod'
 
-declare const receiver: Receiver, tx: pg.PoolClient, request: { uuid: string; paidAt: Date }
+declare const receiver: Receiver, tx: pg.PoolClient, request: { uuid: string }
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
 
 const date = z.date().or(z.string()).pipe(z.coerce.date())
@@ -60,18 +60,16 @@ export function placeOrder(requestKey: string, contents: { total: number; items:
   })
 }
 
-const repeated = new Error('This request has already taken effect')
-try {
-  await outbox.transaction(async (tx) => {
+const requests = createInbox({ client })
+await outbox.transaction((tx) =>
+  requests.processOnce(tx, { consumer: 'requests', eventId: request.uuid }, async () => {
     await tx.query("update orders set status = 'paid' where id = 7")
-    const payload = { id: 7, paidAt: request.paidAt }
-    const { duplicate } = await outbox.enqueue(tx, { type: 'order.paid', payload, eventId: request.uuid })
-    // This rolls the update back, which could otherwise undo a later change of the order.
-    if (duplicate) throw repeated
-  })
-} catch (error) {
-  if (error !== repeated) throw error
-}
+    await outbox.enqueue(tx, { type: 'order.paid', payload: { id: 7, paidAt: new Date() } })
+  }),
+)
+
+/** Call this once a day. It deletes the idempotency keys that are older than 14 days. */
+export const forgetOldRequests = () => requests.purge({ consumer: 'requests' })
 
 const oneHour = 60 * 60 * 1000
 const { eventId } = await outbox.enqueue(tx, { type: 'order.overdue', payload: { id: 7 }, delayMs: oneHour })
