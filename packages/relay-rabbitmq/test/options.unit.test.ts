@@ -15,6 +15,7 @@ describe('options of amqplib', () => {
     ['url.host, url.user', { url: [{ host: 'a' }, { host: 'b', user: 'shop' }] }],
     ['url?cacertfile', { url: `${url}?cacertfile=ca.pem` }],
     ['socket.heartbeat, socket.port', { socket: { heartbeat: 5, port: 1 } }],
+    ['socket.recovery', { socket: { recovery: true } }],
     ['socket.clientProperties.capabilities', { socket: { clientProperties: { capabilities: {} } } }],
   ])('that have no effect are named in one warning: %s', (names, options) => {
     const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
