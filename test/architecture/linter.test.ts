@@ -24,6 +24,13 @@ const faults: readonly (readonly [string, string, string, string])[] = [
   ['a timer in core', source, 'setTimeout(() => undefined, 1)', 'no-restricted-globals'],
   ['a timer of globalThis in core', source, 'globalThis.setInterval(() => undefined, 1)', 'no-restricted-properties'],
   ['an imported timer in core', source, "export { setTimeout } from 'node:timers/promises'", 'no-restricted-imports'],
+  ['a plain process warning in core', source, "process.emitWarning('lost')", 'no-restricted-properties'],
+  [
+    'a plain process warning elsewhere',
+    'packages/cli/src/NAME.ts',
+    "process.emitWarning('lost')",
+    'no-restricted-properties',
+  ],
   ['a default export', source, 'export default 1', 'no-default-export'],
   ['a mock', testFile, "import { vi } from 'vitest'\nvi.mock('pg')", 'no-restricted-properties'],
   ['an unknown name in a script', 'tools/NAME.mjs', 'console.log(missing)', 'no-undef'],

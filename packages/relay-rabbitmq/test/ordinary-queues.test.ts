@@ -45,7 +45,9 @@ describe('a receiver of a queue from a plain assertQueue', async () => {
       until: (count: number) =>
         eventually(`${count} messages`, () => self.offered.length >= count).then(() => self.offered),
     }
-    onTestFinished(async () => void (await self.stop()))
+    onTestFinished(async () => {
+      await self.stop()
+    })
     return self
   }
 
