@@ -2,7 +2,8 @@ import type { ReceivedMessage } from '@inorder/core'
 import { startProxy } from '@inorder/harness'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { consumerFixture } from '../../core/test/support/consumer-fixture.ts'
-import { rabbitMqReceiver, type RabbitMqReceiverOptions } from '../src/index.ts'
+import { outboxFixture } from '../../core/test/support/outbox-fixture.ts'
+import { rabbitMqPublisher, rabbitMqReceiver, type RabbitMqReceiverOptions } from '../src/index.ts'
 import { eventually, idsOf, observe, publishUntilAcknowledged, run, setUpBench } from './fixture.ts'
 
 describe('a receiver of a queue from a plain assertQueue', async () => {
@@ -148,6 +149,35 @@ describe('a receiver of a queue from a plain assertQueue', async () => {
     expect(await receiver.until(3)).toEqual(idsOf(events))
     await Promise.all([publisher.close(), receiver.stop()])
     await expect.poll(() => proxy.connections()).toBe(0)
+  })
+
+  test('refuses a quorum queue, and misses no event if that queue is replaced as the README says', async () => {
+    await using shop = await outboxFixture()
+    await using billing = await consumerFixture()
+    await observer.createQueue('refused')
+    // This queue takes every event, so the relay would not notice that the other queue is missing.
+    await observer.createQueue('shipping')
+    for (const queue of ['refused', 'shipping']) await observer.channel.bindQueue(queue, 'amq.topic', 'orders')
+    await shop.polling({ publisher: rabbitMqPublisher({ url: server.url, exchange: 'amq.topic' }) })
+    const bindings = [{ exchange: 'amq.topic', routingKey: 'orders' }]
+    const start = () =>
+      billing.started({
+        receiver: rabbitMqReceiver({ url: server.url, queue: 'refused', bindings }),
+        startAt: 'oldest',
+      })
+    await expect(start()).rejects.toThrow('Follow "Replace a refused queue"')
+    await shop.enqueue({ payload: 'before' })
+    await shop.signal(({ kind }) => kind === 'settled')
+
+    await shop.operator.pause({ topic: 'orders' }, { reason: 'queue' })
+    await shop.enqueue({ payload: 'paused' })
+    expect(await observer.read('refused')).toHaveLength(1)
+    await observer.channel.deleteQueue('refused')
+    await shop.enqueue({ payload: 'deleted' })
+    await shop.polled()
+    await start()
+    await shop.operator.resume({ topic: 'orders' })
+    await expect.poll(() => billing.effects()).toEqual(['paused', 'deleted'])
   })
 
   // This test is the last, because the restart ends the connection of the observer.
