@@ -11,6 +11,7 @@ import {
 import {
   countLaterPublishedStatement,
   countReleasedStatement,
+  deletedWithSqlStatement,
   laterRows,
   oldestTriedStatement,
 } from '../../src/operate/actions/consequences.sql.ts'
@@ -141,6 +142,10 @@ const cases: Readonly<Record<string, Case>> = {
   'count later published': {
     statement: ({ first, failed }) => countLaterPublishedStatement(names)(first, failed),
     expected: { indexes: { events: 'events_pkey' }, buffers: pages({ rows: laterRows }) },
+  },
+  'look for a deletion with SQL': {
+    statement: ({ first }) => deletedWithSqlStatement(names, first),
+    expected: { indexes: { events: 'events_pkey', p: 'published' }, buffers: pages({ scans: 3, rows: backlog }) },
   },
   'find overtaken lanes': {
     statement: ({ first, failed, lanes }) =>
