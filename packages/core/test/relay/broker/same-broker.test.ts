@@ -30,18 +30,18 @@ it('the check of the broker costs two statements at the start, and then at most 
 
 it('a relay that stands by with another kind of publisher does not keep production from starting', async () => {
   await using fixture = await outboxFixture()
-  await fixture.enqueue({})
+  await fixture.enqueue({ payload: 1 })
   await fixture.relay(to('a.example.com')).drain()
   await fixture.relay(to('memory', 'memory')).start()
   const reported = `select from outbox.relays where state -> 'otherBroker' is not null`
   await expect.poll(async () => (await fixture.pool.query(reported)).rowCount, waiting).toBe(1)
-  await fixture.enqueue({})
+  await fixture.enqueue({ payload: 1 })
   expect(await fixture.relay(to('a.example.com')).drain()).toMatchObject({ published: 1 })
 })
 
 it('a relay whose broker was down at first still signals that it stands by', async () => {
   await using fixture = await outboxFixture()
-  await fixture.enqueue({})
+  await fixture.enqueue({ payload: 1 })
   await fixture.relay(to('a.example.com')).drain()
   const failures = [new Error('ECONNREFUSED')]
   const connect = (): Promise<void> => Promise.all(failures.splice(0).map((each) => Promise.reject(each))).then()
