@@ -1,6 +1,6 @@
-import type pg from 'pg'
+import pg from 'pg'
 import { fromPg } from '../../../src/index.ts'
-import { type Library, patientPool } from './library.ts'
+import { type Library, type OpenLibrary, patientPool } from './library.ts'
 
 export const inside = (tx: unknown): pg.PoolClient => tx as pg.PoolClient
 
@@ -17,8 +17,13 @@ async function between(tx: unknown, work: (tx: unknown) => Promise<void>, [begin
 
 type Bounds = readonly [begin: string, commit: string, rollback: string]
 
-export function open(url: string, max: number): Promise<Library> {
-  const pool = patientPool(url, max)
+export const open: OpenLibrary = (url, max) => libraryOn(patientPool(url, max))
+
+/** In this mode, pg sends each statement without waiting for the answer to the previous statement. */
+export const openPipelined: OpenLibrary = (connectionString, max) =>
+  libraryOn(new pg.Pool({ connectionString, max, pipeline: true }))
+
+function libraryOn(pool: pg.Pool): Promise<Library> {
   return Promise.resolve({
     client: fromPg(pool),
     db: pool,
