@@ -1,4 +1,5 @@
 import { createOperator, type Operator, type OperatorOptions } from '../operate/operator.ts'
+import { logPoolErrorsTo } from '../postgres/clients/pg-pool-errors.ts'
 import { inboxHistory } from '../postgres/migrations/history.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../postgres/migrations/migrate.ts'
 import { namesOf } from '../postgres/schema/names.ts'
@@ -61,6 +62,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   const { name, client } = settings
   const names = namesOf(`inbox_${name}`)
   const replica = new Replica(settings, names)
+  logPoolErrorsTo(settings.logger, client)
   return {
     name,
     schema: names.schema,

@@ -59,7 +59,6 @@ export function fromKysely<K extends KyselyDb>(
         guard,
         check,
         isSealed: () => true,
-        connector,
       }),
     ...lentSessions(connector, 'fromKysely(db)', 'fromKysely(db, fromPg(pool))'),
   }

@@ -44,7 +44,6 @@ function sessionsOf(connector: SqlConnector): SqlConnector {
     ...(maxTransactions === undefined ? {} : { maxTransactions }),
     ...(pool === undefined ? {} : { pool }),
     isEnding: () => connector.isEnding?.() ?? false,
-    ...(connector.tolerateBreaks && { tolerateBreaks: connector.tolerateBreaks.bind(connector) }),
     connect: () => connector.connect(),
   }
 }

@@ -1,5 +1,4 @@
 import { OutboxError } from '../../contract/errors.ts'
-import type { SqlConnector } from '../../contract/sql-client.ts'
 import { unlessCursorBlocks } from '../connection/forgotten-cursor.ts'
 import { addCursor, cursorsOf } from '../connection/handle.ts'
 import { LateFailure } from './late-failure.ts'
@@ -37,8 +36,6 @@ export interface LibraryTransaction<Tx extends object, T> {
   readonly driver?: (tx: Tx) => unknown
   /** Whether no statement of a handler can have run after the consumer's own check. Only then does `justChecked` count. */
   readonly isSealed?: (tx: Tx) => boolean
-  /** The client of the library's pool, if the library would let a connection that breaks end the process. */
-  readonly connector?: SqlConnector | undefined
 }
 
 /** The consumer's work returns this, because its last step has made sure that the transaction can commit. */
@@ -53,12 +50,11 @@ export const justChecked: unique symbol = Symbol('just checked')
  */
 export async function libraryTransaction<Tx extends object, T>(
   begin: Begin<Tx>,
-  { calls, work, guard, check, driver, isSealed, connector }: LibraryTransaction<Tx, T>,
+  { calls, work, guard, check, driver, isSealed }: LibraryTransaction<Tx, T>,
 ): Promise<T> {
   let over = false
   let failure: { readonly error: unknown } | undefined
   let lastWatch = new LateFailure()
-  const stopTolerating = connector?.tolerateBreaks?.()
   try {
     const committed = await begin<T>((tx) => {
       // A wrapper of the library may run the work again after a rollback. Only the last run decides.
@@ -100,7 +96,6 @@ export async function libraryTransaction<Tx extends object, T>(
     lastWatch.refuse()
     return committed
   } finally {
-    stopTolerating?.()
     lastWatch.stop()
     over = true
   }

@@ -3,6 +3,7 @@ import type { SqlConnection } from '../../contract/sql-client.ts'
 import { noop } from '../../kit/waits.ts'
 import { sqlState } from '../connection/sql-state.ts'
 import { ownedPgConnection, type PgConnection } from './pg-connection.ts'
+import { listenForErrors } from './pg-pool-errors.ts'
 
 /** The part of a `pg` pool that is used. */
 export interface PgPool {
@@ -17,40 +18,10 @@ export interface PgPoolClient extends PgConnection {
   removeListener(event: 'error', listener: (error: Error) => void): unknown
 }
 
-/** How many clients of each pool are sessions of ours, or will be. Module state, because all outboxes of a pool use its clients. */
-const sessionsOf = new WeakMap<PgPool, number>()
-
 /** A session on a client of the pool. */
 export async function connectPg(pool: PgPool): Promise<SqlConnection> {
-  const mayRelease = takesIdleClients(pool)
-  const count = (more: number): unknown => sessionsOf.set(pool, (sessionsOf.get(pool) ?? 0) + more)
-  count(1)
-  const client = await takeClient(pool).catch((error: unknown) => {
-    count(-1)
-    throw error
-  })
-  function destroy(): void {
-    count(-1)
-    client.release(true)
-  }
-  function release(): void {
-    count(-1)
-    giveBack(client, 'sound')
-  }
-  return ownedPgConnection(client, { destroy, ...(mayRelease && { release }), isIdleUnsafe: !hearsErrors(pool) })
-}
-
-/**
- * An idle client that breaks ends the process, unless its pool has an error listener. A pool that only the outbox uses may
- * have none, so it gets no idle client. One that the application uses too has idle clients anyway.
- */
-function takesIdleClients(pool: PgPool & { waitingCount?: number }): boolean {
-  const foreign = pool.totalCount + (pool.waitingCount ?? 0) - (sessionsOf.get(pool) ?? 0)
-  return foreign > 0 || hearsErrors(pool)
-}
-
-function hearsErrors(pool: PgPool & { listenerCount?(event: 'error'): number }): boolean {
-  return (pool.listenerCount?.('error') ?? 0) > 0
+  const client = await takeClient(pool)
+  return ownedPgConnection(client, { destroy: () => client.release(true), release: () => giveBack(client, 'sound') })
 }
 
 /**
@@ -75,40 +46,15 @@ function reclaim(this: PgPoolClient): void {
   }
 }
 
-/**
- * pg reports a broken connection as an event, which ends the process without a listener. An idle client reports it on the pool. One
- * that Kysely or Drizzle has taken reports it on itself, and they do not listen.
- */
-export function tolerateBreaks(given: PgPool): () => void {
-  const pool = given as Partial<Pick<EventEmitter, 'on' | 'removeListener'>>
-  const callers = toleratingCallers.get(given) ?? new Set()
-  if (callers.size === 0) pool.on?.('error', tolerate).on('acquire', tolerateOn)
-  function stop(): void {
-    callers.delete(stop)
-    if (callers.size === 0) pool.removeListener?.('error', tolerate).removeListener('acquire', tolerateOn)
-  }
-  toleratingCallers.set(given, callers.add(stop))
-  return stop
-}
-
-/** All callers share one pair of listeners, because Node.js warns about more than ten. */
-const toleratingCallers = new WeakMap<PgPool, Set<() => void>>()
-
-function tolerate(): void {}
-
-function tolerateOn(client: PgPoolClient): void {
-  client.removeListener('error', tolerate)
-  client.on('error', tolerate)
-}
-
 type TakeClient = (error: Error | undefined, client: PgPoolClient | undefined) => void
 
 /**
- * A connection that breaks between two statements emits an event, which would end the process without a listener; the
- * next statement fails with it. The pool removes its listener when it hands out a client, and a server can end a new
- * session immediately: after awaiting a promise, the event has passed. The callback runs in time.
+ * A connection that breaks between two statements emits an event, and the next statement fails with it. The borrower reports that
+ * failure, so the listener here keeps the event out of the log. A server can end a new session immediately: after awaiting a
+ * promise, the event has passed. The callback runs in time.
  */
 export function takeClient(pool: PgPool): Promise<PgPoolClient> {
+  listenForErrors(pool)
   return new Promise((resolve, reject) => {
     const taken = (client: PgPoolClient): void => {
       client.on('error', noop)

@@ -172,7 +172,7 @@ describe('a client of the pool', () => {
     expect(pool.idleCount).toBe(1)
   })
 
-  it.each([2, 10])('returns to a busy pool of %i without an error listener after a wake-up', async (max) => {
+  it.each([2, 10])('returns to a busy pool of %i after a wake-up', async (max) => {
     const pool = new pg.Pool({ connectionString: await freshOutbox(), max })
     onTestFinished(() => pool.end())
     const busy = await pool.connect()

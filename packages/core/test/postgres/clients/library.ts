@@ -109,7 +109,7 @@ export async function orderIds({ admin }: Shop): Promise<number[]> {
   return (await admin.query<{ id: number }>('select id::int from orders order by id')).rows.map(({ id }) => id)
 }
 
-/** A pool with the one listener that the docs ask for, which covers only its idle connections. */
+/** A pool that ignores the errors of its idle connections, also if Inorder never gets it. */
 export function patientPool(url: string, max: number): pg.Pool {
   const pool = new pg.Pool({ connectionString: url, max })
   pool.on('error', () => undefined)

@@ -6,7 +6,7 @@ import { createInbox, fromPg, type SqlConnector } from '../../../src/index.ts'
 import { freshOutbox } from '../../support/fresh-outbox.ts'
 
 async function openPool(): Promise<pg.Pool> {
-  const pool = new pg.Pool({ connectionString: await freshOutbox(), max: 1 }).on('error', () => undefined)
+  const pool = new pg.Pool({ connectionString: await freshOutbox(), max: 1 })
   onTestFinished(() => pool.end())
   return pool
 }
@@ -45,13 +45,6 @@ it('a reading that fails closes its connection', async () => {
 it('a reading closes a read-only connection, which may belong to the old primary of a switchover', async () => {
   const pool = await openPool()
   await pool.query('set default_transaction_read_only = on')
-  await overview(clientOf(pool))
-  expect(pool.totalCount).toBe(0)
-})
-
-it('a reading leaves no idle client in a pool without a listener for errors, where a restart would end the process', async () => {
-  const pool = (await openPool()).removeAllListeners('error')
-  await pool.query('select')
   await overview(clientOf(pool))
   expect(pool.totalCount).toBe(0)
 })
