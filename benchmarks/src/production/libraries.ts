@@ -32,7 +32,7 @@ export async function openLibrary(setup: Setup, pool: pg.Pool): Promise<Library>
           tx.query(String.raw(parts, ...values.map((_, index) => `$${index + 1}`)), values),
     }
   const [{ sql }, { drizzle }] = await Promise.all([import('drizzle-orm'), import('drizzle-orm/node-postgres')])
-  const db = drizzle(pool)
+  const db = drizzle({ client: pool })
   return {
     pool,
     client: fromDrizzle(db),

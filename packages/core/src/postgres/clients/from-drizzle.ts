@@ -1,3 +1,4 @@
+import { OutboxError } from '../../contract/errors.ts'
 import { refuseEnded, resultOf } from '../connection/handle.ts'
 import type { SqlClient, SqlConnector } from '../../contract/sql-client.ts'
 import { beginOn, changed, type Parts } from './drizzle-begin.ts'
@@ -13,7 +14,7 @@ import { postgresJsTransaction } from './postgres-js-commit.ts'
 import { type Calls, notATransaction } from './refusals.ts'
 import { type Guard, handleOf, inScope, revocableBy } from './scope.ts'
 
-/** The part of a Drizzle database that is used, with any PostgreSQL driver that has transactions. */
+/** The part of a Drizzle database that Inorder uses. The drivers `drizzle-orm/node-postgres` and `drizzle-orm/postgres-js` are supported. */
 export interface DrizzleDb {
   execute(query: never): PromiseLike<unknown>
   transaction(...given: never[]): unknown
@@ -40,12 +41,15 @@ const calls: Calls = {
 
 /**
  * Uses Drizzle for transactions, and its `pg` pool for the sessions of migrate, wake-ups and relays. A database on
- * another driver needs another client for those: `fromPg(pool)`, or `fromPostgresJs(sql, postgres)`.
+ * postgres.js needs another client for those: `fromPostgresJs(sql, postgres)`.
+ *
+ * @throws OutboxError OPTIONS_INVALID for the driver `drizzle-orm/postgres` of Drizzle 1.
  */
 export function fromDrizzle<D extends DrizzleDb>(
   db: D,
   connector?: SqlConnector,
 ): SqlClient<DrizzleTransaction, DrizzleDb, DrizzleTransactionOf<D>> {
+  refuseOwnDriver(db)
   const { $client: client } = db as { readonly $client?: unknown }
   const own = isPgPool(client) ? fromPg(client) : undefined
 
@@ -64,6 +68,7 @@ export function fromDrizzle<D extends DrizzleDb>(
       return guardedSession(textQuery(tx), calls, driver(tx))
     },
     transaction(given, work) {
+      refuseOwnDriver(given)
       // Only a transaction has `rollback`, and inside it this is a savepoint.
       const run = 'rollback' in given ? libraryTransaction : postgresJsTransaction
       // An object that the application has put around Drizzle shows no driver, and may stand for an open transaction.
@@ -79,6 +84,21 @@ export function fromDrizzle<D extends DrizzleDb>(
       'fromDrizzle(db, fromPg(pool)) or fromDrizzle(db, fromPostgresJs(sql, postgres))',
     ),
   }
+}
+
+/**
+ * Drizzle 1 has its own driver, whose client has a method `query` like a client of pg. But the guard for pg does not understand
+ * its calls, so it could not keep a handler's statements inside their transaction.
+ */
+function refuseOwnDriver(db: object): void {
+  const { session }: Parts = db
+  // Drizzle gives each of its classes this name, which survives a minifier.
+  const kind: unknown = session && Reflect.get(session.constructor, Symbol.for('drizzle:entityKind'))
+  if (kind !== 'PostgresSession') return
+  throw new OutboxError(
+    'OPTIONS_INVALID',
+    'fromDrizzle does not support the driver drizzle-orm/postgres. Import drizzle from drizzle-orm/node-postgres or from drizzle-orm/postgres-js instead.',
+  )
 }
 
 const driver = (tx: object): unknown => (tx as Parts).session?.client
