@@ -66,7 +66,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   return {
     name,
     schema: names.schema,
-    migrate: (given = {}) => migrate(client, names, given, [], inboxHistory),
+    migrate: (given = {}) => migrate(client, names, given, { steps: inboxHistory, logger: settings.logger }),
     migrationSql: () => migrationSql(names, inboxHistory),
     start: () => replica.start(),
     stop: ({ graceMs } = {}) => replica.stop(graceMs),

@@ -1,3 +1,4 @@
+import { inspect } from 'node:util'
 import { OutboxError } from '../../contract/errors.ts'
 import type { SqlClient } from '../../contract/sql-client.ts'
 import type { ReusedSession } from '../connection/open-transactions.ts'
@@ -36,7 +37,11 @@ interface Internals {
   flush(): Promise<void>
   setTransactionContext(context: object): void
   getConnection(): { getNativeClient?(): Promise<unknown> }
-  readonly config: { get(name: 'pool' | 'driverOptions'): { readonly max?: number } | undefined }
+  readonly config: {
+    get(name: 'pool' | 'driverOptions'): { readonly max?: number } | undefined
+    get(name: 'schemaGenerator'): { readonly ignoreSchema?: readonly string[] } | undefined
+    get(name: 'schema'): string | undefined
+  }
 }
 
 /** The transaction context of version 7: a controlled transaction of Kysely. That of version 6 is a transaction of Knex. */
@@ -62,6 +67,8 @@ const defaultPoolMax = 10
  * Uses MikroORM 6 or 7 for PostgreSQL: `orm.em`, or any fork of it. The sessions of migrate, wake-ups and relays come from
  * its pool: a relay keeps up to four, and one more must stay free for other queries, so give it `pool: { max }` with
  * five to spare (its default is 10).
+ *
+ * List the outbox and every inbox in `schemaGenerator.ignoreSchema`, or `migrate` refuses to create them.
  */
 export function fromMikroOrm<E extends Omit<MikroOrmEntityManager, 'getKnex'>>(
   em: E,
@@ -78,6 +85,7 @@ export function fromMikroOrm<E extends Omit<MikroOrmEntityManager, 'getKnex'>>(
     },
     session,
     saysConnectionLost,
+    wouldDrop: (schema) => wouldDrop(own, schema),
     // A transaction shares the entities of its parent, also those that a failed handler has changed.
     isolate: (db) => (internalsOf(db).fork?.() ?? db) as E,
     async transaction(db, work) {
@@ -97,6 +105,17 @@ export function fromMikroOrm<E extends Omit<MikroOrmEntityManager, 'getKnex'>>(
 }
 
 const internalsOf = (em: AnyVersion): Internals => em as unknown as Internals
+
+/** The schema generator drops every table that has no entity, in all schemas that it is not told to ignore. */
+function wouldDrop({ config }: Internals, schema: string): string | undefined {
+  const ignored = config.get('schemaGenerator')?.ignoreSchema ?? []
+  if (ignored.includes(schema)) return undefined
+  const danger = `The next schema update or generated migration of MikroORM would drop Inorder's tables in the schema "${schema}", with their events.`
+  if (schema === (config.get('schema') ?? 'public'))
+    return `${danger} Choose another schema with the option schema, because MikroORM keeps your entities in this one.`
+  const list = [...ignored, schema].map((name) => inspect(name)).join(', ')
+  return `${danger} Add this line to the configuration of MikroORM:\nschemaGenerator: { ignoreSchema: [${list}] }`
+}
 
 async function poolOf(em: AnyVersion): Promise<PgPool> {
   const pool = await internalsOf(em).getConnection().getNativeClient?.()

@@ -51,7 +51,7 @@ export function createMigrator(options: MigratorOptions): Migrator {
   refuseProblems('createMigrator', kindProblems(schema, kind))
   const [names, steps] = [namesOf(schema), historyOf(kind)]
   return {
-    migrate: (given = {}) => migrate(client, names, given, [], steps, 'convert'),
+    migrate: (given = {}) => migrate(client, names, given, { steps, outboxInUse: 'convert' }),
     migrationSql: () => migrationSql(names, steps),
     missingSql: (given = {}) => missingSql(client, names, given, steps),
   }

@@ -15,6 +15,9 @@ export const mikroOrmVersions = [
   ['MikroORM 7', newer as unknown as typeof older],
 ] as const
 
+/** These are the schemas that the shared tests create. */
+const ignoreSchema = ['outbox', 'inbox_billing', 'Second "Outbox"', 'large_ids']
+
 export function mikroOrmLibrary(version: typeof older) {
   const { EntitySchema, MikroORM } = version
   // Both pools report each connection that they find ended.
@@ -30,7 +33,13 @@ export function mikroOrmLibrary(version: typeof older) {
   })
 
   async function open(url: string, max: number): Promise<Library> {
-    const orm = await MikroORM.init({ clientUrl: url, entities: [orders, accounts], pool: { min: 0, max }, ...quiet })
+    const orm = await MikroORM.init({
+      clientUrl: url,
+      entities: [orders, accounts],
+      pool: { min: 0, max },
+      schemaGenerator: { ignoreSchema },
+      ...quiet,
+    })
     const em = orm.em.fork()
     return {
       client: fromMikroOrm(orm.em),
