@@ -4,7 +4,6 @@ import { redisStreamsReceiver } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
-pool.on('error', (error) => console.error(error.message))
 
 const billing = createConsumer({
   name: 'billing',

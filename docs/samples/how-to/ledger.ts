@@ -3,7 +3,7 @@ import { createConsumer } from '@inorder/core/consumer'
 import { redisStreamsReceiver } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 
-const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 }).on('error', console.error)
+const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
 const url = process.env.REDIS_URL ?? 'redis://localhost'
 await pool.query('create table if not exists balances (id text primary key, balance int not null)')
 

@@ -4,7 +4,6 @@ import { kafkaReceiver } from '@inorder/relay-kafka/platformatic'
 import pg from 'pg'
 
 export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
-pool.on('error', (error) => console.error(error.message))
 
 const bootstrapBrokers = (process.env.KAFKA_BROKERS ?? 'localhost:9092').split(',').map((broker) => broker.trim())
 export const billing = createConsumer({

@@ -3,7 +3,6 @@ import { redisStreamsPublisher } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
-pool.on('error', (error) => console.error(error.message))
 
 const outbox = createOutbox({ client: fromPg(pool) })
 await outbox.migrate()

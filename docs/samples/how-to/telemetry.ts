@@ -5,7 +5,6 @@ import { serveMetrics } from '@inorder/telemetry/prometheus'
 import pg from 'pg'
 
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
-pool.on('error', (error) => console.error(error.message))
 const client = fromPg(pool)
 const outbox = createOutbox({ client, traceContext })
 const metrics = await serveMetrics({ port: 9464, client })

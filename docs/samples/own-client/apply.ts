@@ -5,7 +5,6 @@ import { events, handle } from './billing.ts'
 
 const connectionString = process.env.DATABASE_URL
 const pool = new pg.Pool({ connectionString, connectionTimeoutMillis: 5000, query_timeout: 60_000 })
-pool.on('error', (error) => console.error(error.message))
 const client = fromPg(pool)
 const inbox = createInbox({ client })
 await inbox.migrate()

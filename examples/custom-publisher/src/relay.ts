@@ -6,7 +6,6 @@ import { setting } from './settings.ts'
 import { createStream } from './stream.ts'
 
 const pool = new pg.Pool({ connectionString: setting('DATABASE_URL') })
-pool.on('error', (error) => console.error(error.message))
 const outbox = createOutbox({ client: fromPg(pool) })
 await outbox.migrate()
 

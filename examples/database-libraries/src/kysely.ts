@@ -15,7 +15,6 @@ interface Tables {
 
 // The relay and the consumer need ten connections, and each running handler one more.
 const pool = new pg.Pool({ connectionString: setting('DATABASE_URL'), max: 20 })
-pool.on('error', (error) => console.error(error.message))
 const db = new Kysely<Tables>({ dialect: new PostgresDialect({ pool }) })
 // Kysely cannot lend the connections that relays need. They come from the pool of its dialect.
 const client = fromKysely(db, fromPg(pool))

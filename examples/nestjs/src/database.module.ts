@@ -6,9 +6,7 @@ export const POOL = Symbol('pool')
 
 /** The relay and the consumer need ten connections. The rest are for requests and handlers. */
 function openPool(): pg.Pool {
-  const pool = new pg.Pool({ connectionString: setting('DATABASE_URL'), max: 30 })
-  // The pool replaces a connection that breaks while it is idle. Without a listener its error would end the process.
-  return pool.on('error', () => undefined)
+  return new pg.Pool({ connectionString: setting('DATABASE_URL'), max: 30 })
 }
 
 @Module({ providers: [{ provide: POOL, useFactory: openPool }], exports: [POOL] })

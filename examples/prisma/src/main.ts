@@ -11,7 +11,6 @@ import './tables.ts'
 
 // The relay and the consumer need ten connections, and each running handler one more.
 const pool = new pg.Pool({ connectionString: setting('DATABASE_URL'), max: 20 })
-pool.on('error', (error) => console.error(error.message))
 const prisma = new PrismaClient({ adapter: new PrismaPg(pool) })
 // Prisma cannot lend the connections that relays need. They come from the pool of its adapter.
 const client = fromPrisma(prisma, fromPg(pool))

@@ -8,7 +8,6 @@ import { setting } from './settings.ts'
 
 // Ten connections for handlers, and six for the consumer itself.
 const pool = new pg.Pool({ connectionString: setting('BILLING_DATABASE_URL'), max: 16 })
-pool.on('error', (error) => console.error(error.message))
 const book = 'insert into ledger (order_id, entry, cents) values ($1, $2, $3)'
 
 const billing = createConsumer({

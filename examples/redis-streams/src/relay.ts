@@ -5,7 +5,6 @@ import pg from 'pg'
 import { setting } from './settings.ts'
 
 const pool = new pg.Pool({ connectionString: setting('DATABASE_URL') })
-pool.on('error', (error) => console.error(error.message))
 const outbox = createOutbox({ client: fromPg(pool) })
 await outbox.migrate()
 

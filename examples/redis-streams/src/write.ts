@@ -11,7 +11,6 @@ if (!/^[1-9]\d*$/.test(values.orders)) throw new Error(`--orders must be a numbe
 export const orders = Array.from({ length: Number(values.orders) }, () => randomUUID())
 
 const pool = new pg.Pool({ connectionString: setting('DATABASE_URL') })
-pool.on('error', (error) => console.error(error.message))
 const outbox = createOutbox({ client: fromPg(pool), events })
 await outbox.migrate()
 // Your own migrations would do this. The lock lets several writers start at the same time.
