@@ -52,7 +52,7 @@ it('Drizzle 1: the driver drizzle-orm/postgres is refused with an error that nam
   })
   expect(() => fromDrizzle(db)).toThrow(refusal)
   expect(() => fromDrizzle(db, fromPg(pool))).toThrow(refusal)
-  await db.transaction((tx) => Promise.resolve(expect(() => fromDrizzle(tx)).toThrow(refusal)))
+  await expect(db.transaction((tx) => Promise.resolve(fromDrizzle(tx)))).rejects.toThrow(refusal)
   const other = fromDrizzle(onPg({ client: pool }))
   await expect(async () => other.transaction(db, () => Promise.resolve())).rejects.toThrow(refusal)
 })
