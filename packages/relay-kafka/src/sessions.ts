@@ -30,7 +30,7 @@ export interface Cluster {
 }
 
 /** Keeps one session open between `connect` and `close`, and replaces one that is retired. */
-export function createSessions(cluster: Cluster, connectTimeoutMs: number): Sessions {
+export function createSessions(cluster: Omit<Cluster, 'brokers'>, connectTimeoutMs: number): Sessions {
   /** Those with open sockets. */
   const all = new Set<Session>()
   const kept = keepConnected<Session>({

@@ -1,4 +1,5 @@
-import type { ReceivedMessage } from '@inorder/core'
+import { fromPg, type ReceivedMessage } from '@inorder/core'
+import { verifyConsumer } from '@inorder/core/watch'
 import { startProxy } from '@inorder/harness'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { consumerFixture } from '../../core/test/support/consumer-fixture.ts'
@@ -178,6 +179,33 @@ describe('a receiver of a queue from a plain assertQueue', async () => {
     await start()
     await shop.operator.resume({ topic: 'orders' })
     await expect.poll(() => billing.effects()).toEqual(['paused', 'deleted'])
+  })
+
+  test('says that it waits for an old reader, and verify calls nothing missing that this reader has taken meanwhile', async () => {
+    const { queue } = await observer.channel.assertQueue('orders')
+    await using old = await observe(server.url)
+    const taken: unknown[] = []
+    await old.channel.consume(queue, (message) => taken.push(message), { noAck: true })
+    await using shop = await outboxFixture()
+    await using billing = await consumerFixture()
+    await shop.polling({ publisher: rabbitMqPublisher({ url: server.url, exchange: '' }) })
+    await billing.started({ receiver: rabbitMqReceiver({ url: server.url, queue }), startAt: 'oldest' })
+    await shop.enqueue({ payload: 'old' })
+    await eventually('the old reader has the event', () => taken.length === 1)
+    await shop.signal(({ kind }) => kind === 'settled')
+    const [halfAnHour, anHour] = [30, 60].map((minutes) => `now() - interval '${minutes} minutes'`)
+    await shop.pool.query(
+      `update outbox.events set created_at = ${halfAnHour}, ready_at = ${halfAnHour}, published_at = ${halfAnHour}`,
+    )
+    await billing.pool.query(`update inbox_billing.sources set read_from = ${anHour}, began_at = ${anHour};
+      update inbox_billing.deployments set since = ${anHour}; update inbox_billing.record set since = ${anHour}`)
+    await old.channel.close()
+    await eventually('the consumer reads', async () => (await readersOf(queue)) === 1)
+    await shop.enqueue({ payload: 'new' })
+    await expect.poll(() => billing.effects()).toEqual(['new'])
+    const { counts } = await verifyConsumer(shop.watched, { client: fromPg(billing.pool), schema: 'inbox_billing' })
+    expect(counts).toMatchObject({ missing: 0, unknown: 1 })
+    expect(JSON.stringify(billing.signals)).toContain('has another reader')
   })
 
   // This test is the last, because the restart ends the connection of the observer.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isAdmitted, needsPerson, newName, openShop, type TwoBrokers, usualName } from './shop.ts'
+import { isAdmitted, isJudgedAgain, needsPerson, newName, openShop, type TwoBrokers, usualName } from './shop.ts'
 
 /** The cases that every broker with an id must pass. */
 export function testEveryBroker(brokers: () => TwoBrokers): void {
@@ -16,11 +16,7 @@ export function testEveryBroker(brokers: () => TwoBrokers): void {
     expect(await shop.publish()).toEqual([50, 0])
     await first.stop()
     await shop.write()
-    // Each attempt has a new cause, so the laptop has been judged again without a relay of production.
-    for (let attempts = 0; attempts < 2; attempts++) {
-      const { cause } = laptop.health().publisher
-      await expect.poll(() => laptop.health().publisher.cause === cause, { timeout: 30_000 }).toBe(false)
-    }
+    await isJudgedAgain(laptop)
     await shop.start(production, own)
     expect(await shop.publish()).toEqual([150, 0])
   })
@@ -39,7 +35,7 @@ export function testEveryBroker(brokers: () => TwoBrokers): void {
     expect(shop.logged).toEqual([])
   })
 
-  test('after a planned move, the new relays wait until one printed statement allows their broker', async () => {
+  test('after a planned move, the new relays wait until one printed statement allows their broker in place of the old one', async () => {
     const { production, other } = brokers()
     const shop = await openShop(brokers())
     await (await shop.running(production, usualName)).stop()
@@ -47,6 +43,7 @@ export function testEveryBroker(brokers: () => TwoBrokers): void {
     for (const relay of relays) await needsPerson(relay)
     await shop.allow()
     for (const relay of relays) await isAdmitted(relay)
+    await needsPerson(await shop.start(production, usualName))
     expect(await shop.publish()).toEqual([0, 50])
   })
 

@@ -1,5 +1,6 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { relayMany } from '@inorder/core/many'
+import { overview } from '@inorder/core/watch'
 import { available, type RedisServer, startPostgres, startRedis } from '@inorder/harness'
 import { redisStreamsPublisher } from '@inorder/relay-redis-streams'
 import { Redis } from 'ioredis'
@@ -11,6 +12,7 @@ import { client, redis, replicated } from '../redis-fixture.ts'
 import { testEveryBroker } from './every-broker.ts'
 import {
   isAdmitted,
+  isJudgedAgain,
   leaseMs,
   type NamedBroker,
   needsPerson,
@@ -93,7 +95,7 @@ describe.skipIf(!available('redis', { own: true }))('a relay to Redis', () => {
     const shop = await openShop(brokers)
     await shop.running(production, usualName)
     await needsPerson(await shop.start(other, 'localhost'))
-    const problems = async (): Promise<unknown> => (await shop.outbox.operator({ actor: 'test' }).status()).problems
+    const problems = async (): Promise<unknown> => (await overview({ client: fromPg(shop.pool) })).verdict.problems
     await expect.poll(problems, waiting).toMatchObject([
       {
         severity: 'critical',
@@ -128,6 +130,31 @@ describe.skipIf(!available('redis', { own: true }))('a relay to Redis', () => {
     await isAdmitted(next)
     await old.stop()
     expect(await shop.publish()).toEqual([50, 0])
+  })
+
+  test('starts at a new server under the old name beside an old relay whose server is gone', async () => {
+    const gone = await redis()
+    const shop = await openShop(brokers)
+    await shop.running(named(gone), usualName)
+    await gone.stop()
+    await isAdmitted(await shop.start(other, usualName))
+  })
+
+  test('of production with a short host name is still admitted after a wrong relay has run', async () => {
+    const shop = await openShop(brokers)
+    await (await shop.running(production, 'redis')).stop()
+    await (await shop.running(other, 'broker.staging.test')).stop()
+    await shop.running(production, 'redis')
+  })
+
+  test('that stands by is not admitted by a restart of the database', async () => {
+    const shop = await openShop(brokers)
+    await (await shop.running(production, usualName)).stop()
+    const laptop = await shop.start(other, 'localhost')
+    await needsPerson(laptop)
+    await shop.pool.query(`update outbox.brokers set seen_on = 'before the restart'`)
+    await isJudgedAgain(laptop)
+    expect(laptop.health().standsBy).toBe(true)
   })
 
   test('of staging starts on a copy of the database', async () => {

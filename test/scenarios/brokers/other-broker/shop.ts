@@ -23,14 +23,14 @@ export const waiting = { timeout: 30_000 }
 /** A short lease only saves time. */
 export const leaseMs = 2000
 
-/** During a test, every name under `.test` is this machine. */
+/** During a test, every name under `.test` is this machine, and so is the name `redis`. */
 function resolveTestNames(): void {
   if (vi.isMockFunction(dns.lookup)) return
   const lookup = dns.lookup as (name: string, ...rest: unknown[]) => void
   const resolver = vi
     .spyOn(dns, 'lookup')
     .mockImplementation((name: string, ...rest: unknown[]) =>
-      lookup(name.endsWith('.test') ? '127.0.0.1' : name, ...rest),
+      lookup(name.endsWith('.test') || name === 'redis' ? '127.0.0.1' : name, ...rest),
     )
   onTestFinished(() => resolver.mockRestore())
 }
@@ -42,6 +42,14 @@ export const needsPerson = (relay: Relay): Promise<void> =>
 
 export const isAdmitted = (relay: Relay): Promise<void> =>
   expect.poll(() => relay.health(), waiting).toMatchObject({ standsBy: false, publisher: { state: 'ready' } })
+
+/** Each attempt has a new cause, and the second attempt from now has begun after this call. */
+export async function isJudgedAgain(relay: Relay): Promise<void> {
+  for (let attempts = 0; attempts < 2; attempts++) {
+    const { cause } = relay.health().publisher
+    await expect.poll(() => cause === undefined || relay.health().publisher.cause !== cause, waiting).toBe(true)
+  }
+}
 
 const sqlIn = (advice: string): string => /`([^`]+)`/.exec(advice)?.[1] ?? 'no SQL was printed'
 

@@ -5,14 +5,19 @@ import { errorText } from '../../kit/error-text.ts'
 import { logText } from '../../kit/log-text.ts'
 import { printable } from '../../kit/wording.ts'
 
-/** This state lives on the pool, so that all of its outboxes share one listener, even if a process has loaded this package twice. */
+/** This state lives on the listener, so that all outboxes of a pool share one listener, even if a process has loaded this package twice. */
 const listening: unique symbol = Symbol.for('inorder.pool-errors')
 
 interface Listening {
   logger?: Logger
 }
 
-type Emitter = Pick<EventEmitter, 'on' | 'listenerCount'>
+type Emitter = Pick<EventEmitter, 'on' | 'listeners' | 'listenerCount'>
+
+function stateOf(pool: Partial<Emitter> | undefined): Listening | undefined {
+  const listeners = (pool?.listeners?.('error') ?? []) as { readonly [listening]?: Listening }[]
+  return listeners.find((each) => listening in each)?.[listening]
+}
 
 /** A restart breaks all connections with the same error, so a text is not repeated for this many ms. */
 const quietMs = 60_000
@@ -27,10 +32,9 @@ const quietMs = 60_000
  * The application may add or remove its own listener at any time. So ours is always there, and logs only while it is the only one.
  */
 export function listenForErrors(given: object): void {
-  const pool = given as Partial<Emitter> & { readonly [listening]?: Listening }
-  if (pool[listening] !== undefined || pool.on === undefined) return
+  const pool = given as Partial<Emitter>
+  if (pool.on === undefined || pool.listeners === undefined || stateOf(pool) !== undefined) return
   const state: Listening = {}
-  Object.defineProperty(pool, listening, { value: state })
   const loggedAt = new Map<string, number>()
 
   function onError(this: Emitter, error: unknown): void {
@@ -42,13 +46,13 @@ export function listenForErrors(given: object): void {
     logText(state.logger, 'warn', `The pool of pg has lost a connection, and opens another when it needs one: ${text}`)
   }
 
-  pool.on('error', onError)
+  pool.on('error', Object.assign(onError, { [listening]: state }))
   // The event `connect` would miss the clients that the pool has already.
   pool.on('acquire', (client: EventEmitter) => void client.removeListener('error', onError).on('error', onError))
 }
 
 /** Sends the errors of this client's pool to `logger`. If the users of one pool have several loggers, the latest logger gets them. */
 export function logPoolErrorsTo(logger: Logger | undefined, { pool }: SqlConnector): void {
-  const state = (pool as { readonly [listening]?: Listening } | undefined)?.[listening]
+  const state = stateOf(pool)
   if (state !== undefined && logger !== undefined) state.logger = logger
 }

@@ -9,23 +9,24 @@ const thisDatabaseSql = `concat(extract(epoch from pg_postmaster_start_time()), 
 /**
  * Lists the brokers of a group, the latest first. Parameters: $1 relay group, $2 this relay. Reads `brokers` and `relays`. Locks: none.
  *
- * A relay of version 0.12 never stores its broker, so it does not count as a user of any.
+ * A relay of version 0.12 never stores its broker, so it does not count as a user of any. `seen_by` stands in until a relay's heartbeat has told.
  */
 export function knownBrokersStatement(names: Names, group: string, relay: string): Statement {
   const text = `select hosts, id, extract(epoch from seen_at) * 1000, seen_on = ${thisDatabaseSql},
   exists (select from ${names.table('relays')} r where r.relay_group = $1::text and r.id <> $2::text and r.expires_at > clock_timestamp()
-    and (r.id = b.seen_by or r.state -> 'storesBroker' is not null))
+    and coalesce(r.state ->> 'storesBroker' = 'true', r.id = b.seen_by)), seen_by is null
 from ${names.table('brokers')} b where relay_group = $1::text order by seen_at desc`
   return { text, values: [group, relay] }
 }
 
 export function readKnownBrokers(rows: readonly Row[]): KnownBroker[] {
-  return rows.map(([hosts, id, seenAtMs, isOfThisDatabase, isInUse]) => ({
+  return rows.map(([hosts, id, seenAtMs, isOfThisDatabase, isInUse, isAllowed]) => ({
     hosts: hosts as string,
     id: id as string,
     seenAtMs: Number(seenAtMs),
     isOfThisDatabase: isOfThisDatabase === 't',
     isInUse: isInUse === 't',
+    isAllowed: isAllowed === 't',
   }))
 }
 

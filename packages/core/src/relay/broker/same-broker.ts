@@ -12,7 +12,7 @@ import {
   readKnownBrokers,
   storeBrokerStatement,
 } from './brokers.sql.ts'
-import { type Broker, isLocal, judgeBroker } from './judge-broker.ts'
+import { type Broker, judgeBroker, replacedBy } from './judge-broker.ts'
 
 export interface SameBrokerOptions {
   readonly session: SqlSession
@@ -33,8 +33,8 @@ export interface SameBrokerOptions {
  * Once a relay is admitted, it is never judged again, and stores its broker in every lease.
  */
 export class SameBroker {
-  /** Whether the other relays can rely on this relay to store its broker. */
-  isStoring = false
+  /** Whether the other relays can rely on this relay to store its broker. It is undefined until the relay is admitted. */
+  isStoring: boolean | undefined
   readonly #options: SameBrokerOptions
   #isAdmitted = false
   #hosts: string | undefined
@@ -70,11 +70,12 @@ export class SameBroker {
     const verdict = judgeBroker(own, known, this.#doubt?.seenAtMs)
     const [latest] = known
     if (latest !== undefined && (verdict === 'other' || verdict === 'doubtful')) {
+      // The verdict `other` must outlast a restart of the database, after which the group's broker would no longer count.
+      if (verdict === 'other') this.#doubt = { id: own.id, seenAtMs: -Infinity }
       this.#doubt ??= { id: own.id, seenAtMs: latest.seenAtMs }
       return this.#standby(own, latest, verdict)
     }
-    // A laptop that has set the database up must not remain one of its brokers.
-    const replaced = verdict === 'new' && !isLocal(own) ? known.filter(isLocal).map((each) => each.hosts) : []
+    const replaced = replacedBy(own, known).map((each) => each.hosts)
     await session.run(storeBrokerStatement(names, group, relay(), own, replaced))
     void this.#keepStoring(own)
     return undefined
@@ -104,9 +105,12 @@ export class SameBroker {
     let own = first
     const store = async (): Promise<void> => {
       const id = (await this.#askId([own])) ?? ''
-      if (id === '' && own.id !== '') return
+      this.isStoring = id !== '' || own.id === ''
+      if (!this.isStoring) return
+      // A row without an id would admit every broker with these hosts.
+      const replaced = own.id === '' && id !== '' ? [own.hosts] : []
       own = { ...own, id }
-      await session.run(storeBrokerStatement(names, group, relay(), own))
+      await session.run(storeBrokerStatement(names, group, relay(), own, replaced))
     }
     this.isStoring = true
     // The heartbeats report a database that fails, and the next lease tries again.

@@ -34,8 +34,19 @@ async function barePool() {
   return { pool, lines, logger: { warn: log, error: log }, endSessions, breakIdleConnections }
 }
 
+/** Applications use such a proxy to create their pool only at its first use. */
+const proxyOf = (pool: pg.Pool): pg.Pool =>
+  new Proxy({} as pg.Pool, {
+    has: (_, name) => name in pool,
+    get(_, name): unknown {
+      const member: unknown = Reflect.get(pool, name)
+      return typeof member === 'function' ? member.bind(pool) : member
+    },
+  })
+
 it.each<[string, (pool: pg.Pool) => SqlClient<unknown, unknown>]>([
   ['pg', (pool) => fromPg(pool)],
+  ['pg behind a lazy proxy', (pool) => fromPg(proxyOf(pool))],
   ['Drizzle', (pool) => fromDrizzle(drizzle({ client: pool }))],
   ['Kysely', (pool) => fromKysely(new Kysely({ dialect: new PostgresDialect({ pool }) }), fromPg(pool))],
   ['Knex', (pool) => fromKnex(knex({ client: 'pg', connectionPool: pool }))],

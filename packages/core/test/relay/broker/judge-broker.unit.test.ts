@@ -7,6 +7,7 @@ const production: KnownBroker = {
   seenAtMs: 100,
   isOfThisDatabase: true,
   isInUse: false,
+  isAllowed: false,
 }
 
 it.each([

@@ -47,3 +47,13 @@ export function readRecordedSource(rows: readonly Row[]): {
     hasOtherInbox: rows[0]?.[2] === '1',
   }
 }
+
+/**
+ * Moves the beginning of a queue to the present, because another reader still has that queue. It changes no row once the inbox has
+ * received a new kind of event since that beginning. Parameters: $1 the broker, $2 the queue. Locks: the row.
+ */
+export function postponeSourceStatement({ quotedSchema: schema }: Names, { broker, name }: ReceiverSource): Statement {
+  const text = `update ${schema}.sources set read_from = now(), began_at = now() where broker = $1::text and name = $2::text and began = 'position'
+  and not exists (select from ${schema}.received_kinds where first_at >= read_from and first_created_at is not null)`
+  return { text, values: [broker, name] }
+}
