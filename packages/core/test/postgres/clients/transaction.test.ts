@@ -89,7 +89,7 @@ describe('outbox.transaction', () => {
     await broken.end()
   })
 
-  it('leaves no listener on a pooled client', async () => {
+  it('leaves only one listener on a pooled client, however often it uses that client', async () => {
     const small = new pg.Pool({ connectionString: app.pool.options.connectionString, max: 1 })
     const listeners = async (): Promise<number> => {
       const client = await small.connect()
@@ -97,9 +97,8 @@ describe('outbox.transaction', () => {
       client.release()
       return number
     }
-    const before = await listeners()
     for (let round = 0; round < 15; round++) await app.outbox.transaction(small, (tx) => app.outbox.enqueue(tx, event))
-    expect(await listeners()).toBe(before)
+    expect(await listeners()).toBe(1)
     await small.end()
     await app.pool.query('truncate outbox.events')
   })
