@@ -67,6 +67,19 @@ export async function fill(
   )
 }
 
+/** Commits events of 1,000 keys, in transactions of one size. */
+export async function fillInTransactions(
+  pool: pg.Pool,
+  schema: string,
+  { events, size, status = 'pending' }: { readonly events: number; readonly size: number; readonly status?: string },
+): Promise<void> {
+  await pool.query(`do $$ begin for step in 0..${events / size - 1} loop
+    insert into ${schema}.events (topic, key, payload, status, published_at)
+    select 'orders', 'key-' || n % 1000, '{}', '${status}', ${status === 'published' ? 'now()' : 'null'}
+    from generate_series(step * ${size}, (step + 1) * ${size} - 1) n; commit;
+  end loop; end $$`)
+}
+
 /** A hundred events that became visible after a snapshot, each the head of its own key. */
 export async function addHeads({ outbox: { pool } }: PlanDatabase): Promise<Situation> {
   const before = await pool.query<Pick<Situation, 'seen' | 'xmax'>>(
