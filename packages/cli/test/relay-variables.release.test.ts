@@ -94,6 +94,7 @@ describe('a relay of variables', () => {
         outboxes: ['outbox'],
         publisher: 'kafka',
         broker: 'kafka://127.0.0.1:1',
+        client: '@platformatic/kafka',
         group: '7',
         topics: ['orders', 'bills'],
         maxAttempts: 'Infinity',
@@ -116,11 +117,22 @@ describe('a relay of variables', () => {
         },
       },
     ],
+    [
+      'kafka://a,[::1]:7',
+      {
+        config: {
+          bootstrapBrokers: [
+            { host: 'a', port: 9092 },
+            { host: '::1', port: 7 },
+          ],
+        },
+      },
+    ],
     ['https://sqs.eu-west-1.amazonaws.com/1/a.fifo', { config: { region: 'eu-west-1' } }],
     [sns.BROKER_URL, { config: { region: 'eu-west-1' }, topic: sns.BROKER_URL }],
     ['amqp://shop:p@s/s#@a/%2F?heartbeat=5', { url: ['amqp://shop:p%40s%2Fs%23@a/%2F?heartbeat=5'], exchange: '' }],
   ])('reads the address %s', (address, options) => {
-    expect(brokerOptions({ url: address }, {}).options).toMatchObject(options)
+    expect(brokerOptions({ url: address }, {}, '@platformatic/kafka').options).toMatchObject(options)
   })
 
   test('is refused by doctor for the same mistake, and stops no other command', async () => {

@@ -5,6 +5,7 @@ import type { LocalRunner, Own } from '../command.ts'
 import { configIn } from '../config.ts'
 import { type BrokerName, brokerNames, configFor, packagesFor } from '../config-template.ts'
 import { CliError, exitCodes, type Io } from '../io.ts'
+import { kafkaClientFor } from '../kafka-client.ts'
 import type { LocalContext } from '../local-context.ts'
 
 export function addInitCommand(program: Command, runner: LocalRunner): void {
@@ -28,14 +29,15 @@ async function init({ io, output, options }: LocalContext, _: readonly string[],
   if (existing !== undefined && !options.dryRun)
     throw new CliError(`${basename(existing)} exists already and was not changed.`, exitCodes.finding)
   const broker = given ?? (await askForBroker(io))
-  const text = configFor(broker)
+  const kafkaClient = kafkaClientFor(file)
+  const text = configFor(broker, kafkaClient)
   if (options.dryRun) {
     if (output.json) output.object({ file, broker, text })
     else io.stdout.write(text)
     return exitCodes.fine
   }
   await write(file, text)
-  const packages = packagesFor(broker)
+  const packages = packagesFor(broker, kafkaClient)
   const next = ['npx @inorder/cli migrate up', 'npx @inorder/cli relay run', 'npx @inorder/cli status']
   output.object({ file, broker, packages, next })
   output.line(`Wrote ${basename(file)} for ${broker}. It needs ${packages.join(', ')}.`)
