@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process'
+import { pbkdf2Sync, randomBytes } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,6 +12,8 @@ import {
   available,
   createKafkaTopics,
   freePort,
+  type KafkaOptions,
+  type KafkaServer,
   type OwnServer,
   type ServerName,
   startElasticMq,
@@ -23,12 +26,16 @@ import { kafkaReader } from '@inorder/relay-kafka'
 import { rabbitMqReader } from '@inorder/relay-rabbitmq'
 import { redisStreamsReader } from '@inorder/relay-redis-streams'
 import { sqsFifoReader } from '@inorder/relay-sqs-fifo'
+import { Connection } from '@platformatic/kafka'
+import { alterUserScramCredentialsV0 } from '@platformatic/kafka/apis'
 import { connect } from 'amqplib'
 import kafkajs from 'kafkajs'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import type { KafkaClient } from '../../../packages/cli/src/kafka-client.ts'
 import { publisherOf } from '../../../packages/cli/src/relay/environment-publisher.ts'
 import { relayVariables } from '../../../packages/cli/src/relay/variables.ts'
 import { databaseFixture } from '../../../packages/cli/test/database.ts'
+import { installationWith } from '../../../packages/cli/test/installation.ts'
 import { startInorder } from '../../../packages/cli/test/program.ts'
 import { readAll } from './read-all.ts'
 
@@ -40,8 +47,8 @@ interface Broker {
 
 const password = 'hunter2@/%:x'
 
-async function kafka(): Promise<Broker> {
-  const server = await startKafka({ users: { shop: password } })
+async function kafka(_folder: string, options: KafkaOptions = {}): Promise<Broker & { readonly server: KafkaServer }> {
+  const server = await startKafka({ ...options, users: { shop: password, ...options.users } })
   const config = { brokers: [server.broker] }
   const admin = new kafkajs.Kafka({ ...config, logLevel: kafkajs.logLevel.NOTHING }).admin()
   await admin.connect()
@@ -125,13 +132,19 @@ async function rabbitMq(folder: string): Promise<Broker> {
 
 const canStart = (name: ServerName): boolean => available(name, { own: true }) && available('openssl')
 
-/** It demands a certificate of the client. */
-async function redis(folder: string): Promise<Broker> {
-  const [cert, key, secret] = [join(folder, 'cert.pem'), join(folder, 'key.pem'), join(folder, 'password')]
+async function certificateIn(folder: string): Promise<{ cert: string; key: string }> {
+  const [cert, key] = [join(folder, 'cert.pem'), join(folder, 'key.pem')]
   await promisify(execFile)('openssl', [
     ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-days', '1'],
     ...['-subj', '/CN=localhost', '-addext', 'subjectAltName=IP:127.0.0.1', '-out', cert, '-keyout', key],
   ])
+  return { cert, key }
+}
+
+/** It demands a certificate of the client. */
+async function redis(folder: string): Promise<Broker> {
+  const { cert, key } = await certificateIn(folder)
+  const secret = join(folder, 'password')
   writeFileSync(secret, `${password}\r\n`)
   const port = String(await freePort())
   const server = await startRedis({
@@ -219,5 +232,104 @@ describe.each<[ServerName, (folder: string) => Promise<Broker>, string]>([
       rmSync(file)
       await connectOnce()
     }
+  })
+})
+
+describe.skipIf(!canStart('kafka'))('a relay of variables, on a Kafka with TLS and users,', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'inorder-variables-'))
+  afterAll(() => rmSync(folder, { recursive: true }))
+  let broker: Awaited<ReturnType<typeof kafka>>
+  let certificate: { cert: string; key: string }
+  beforeAll(async () => {
+    certificate = await certificateIn(folder)
+    const settings = {
+      'listener.name.ssl.ssl.client.auth': 'required',
+      'ssl.truststore.type': 'PEM',
+      'ssl.truststore.location': certificate.cert,
+      // A login expires quickly, so that a connected relay soon needs its rotated password. It must last longer than
+      // 10 seconds, because kafkajs logs in again that long before the end, and cannot publish otherwise.
+      'connections.max.reauth.ms': '12000',
+    }
+    broker = await kafka(folder, { settings, users: { kafkajs: password, platformatic: password } })
+    return () => broker.server.stop()
+  }, 120_000)
+
+  async function startRelay(client: KafkaClient, variables: NodeJS.ProcessEnv) {
+    const { url, pool } = await databaseFixture()
+    onTestFinished(() => pool.end())
+    const env = { INORDER_BROKER_TOPIC: 'shop.{topic}', ...variables, DATABASE_URL: url }
+    const relay = installationWith([client])(['relay', 'run'], env)
+    const enqueue = () => pool.query(`select outbox.enqueue('orders', 'order-7', '1')`)
+    const pending = async () => (await pool.query(`select from outbox.events where status <> 'published'`)).rowCount
+    async function publishes(): Promise<void> {
+      await enqueue()
+      await expect.poll(pending, { timeout: 30_000 }).toBe(0)
+    }
+    return { relay, enqueue, publishes }
+  }
+
+  async function expectToPublish(client: KafkaClient, variables: NodeJS.ProcessEnv): Promise<void> {
+    await (await startRelay(client, variables)).publishes()
+  }
+
+  async function changePassword(name: string, next: string): Promise<void> {
+    const [salt, iterations, scramSha256] = [randomBytes(16), 4096, 1]
+    const saltedPassword = pbkdf2Sync(next, salt, iterations, 32, 'sha256')
+    const connection = new Connection('test')
+    await connection.connect('127.0.0.1', broker.server.port)
+    await alterUserScramCredentialsV0.api
+      .async(connection, [], [{ name, mechanism: scramSha256, iterations, salt, saltedPassword }])
+      .finally(() => connection.close())
+  }
+
+  describe.each<[KafkaClient, string]>([
+    ['@platformatic/kafka', 'platformatic'],
+    ['kafkajs', 'kafkajs'],
+  ])('with only %s installed,', (client, user) => {
+    test.each(['plain', 'scram-sha-256', 'scram-sha-512'])('logs in with %s over TLS', async (mechanism) => {
+      await expectToPublish(client, { ...broker.variables, INORDER_BROKER_SASL: mechanism })
+    })
+
+    test('shows its client certificate, and publishes with gzip', async () => {
+      await expectToPublish(client, {
+        INORDER_BROKER_URL: `kafkas://${String(broker.server.secured?.tls)}`,
+        INORDER_BROKER_CA: broker.variables.INORDER_BROKER_CA,
+        INORDER_BROKER_CERT_FILE: certificate.cert,
+        INORDER_BROKER_KEY_FILE: certificate.key,
+        INORDER_BROKER_COMPRESSION: 'gzip',
+      })
+    })
+
+    test('does not trust a broker whose certificate has an unknown authority', async () => {
+      const { relay } = await startRelay(client, { ...broker.variables, INORDER_BROKER_CA: undefined })
+      expect(await relay.shows(/certificate that is not trusted/)).toBeDefined()
+    })
+
+    test('continues with a rotated password when Kafka refuses the password of its connection', async () => {
+      const file = join(folder, user)
+      writeFileSync(file, password)
+      const { relay, enqueue, publishes } = await startRelay(client, {
+        ...broker.variables,
+        INORDER_BROKER_USER: user,
+        INORDER_BROKER_PASSWORD: undefined,
+        INORDER_BROKER_PASSWORD_FILE: file,
+      })
+      await publishes()
+      await changePassword(user, 'rotated')
+      // A client logs in again only when it has something to send.
+      const writer = setInterval(() => void enqueue(), 200)
+      await relay.shows(/refused the user/).finally(() => clearInterval(writer))
+      writeFileSync(file, 'rotated')
+      await publishes()
+    })
+  })
+
+  test.each(['snappy', 'lz4', 'zstd'])('publishes with %s over @platformatic/kafka', async (compression) => {
+    await expectToPublish('@platformatic/kafka', { ...broker.variables, INORDER_BROKER_COMPRESSION: compression })
+  })
+
+  test('reaches an IPv6 address with @platformatic/kafka', async () => {
+    const url = `kafka://[::ffff:127.0.0.1]:${broker.server.port}`
+    await expectToPublish('@platformatic/kafka', { INORDER_BROKER_URL: url })
   })
 })
