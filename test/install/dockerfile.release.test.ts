@@ -108,6 +108,9 @@ test.skipIf(!available('redis', { own: true }))(
       'arn:aws:sns:eu-west-1:1:orders.fifo',
     ])
       expect(await dryRun(broker)).toContain(broker)
+    // The last stage has another C library than the first, so the client must load without its native code for checksums.
+    await rm(join(cwd, 'node_modules/@node-rs'), { recursive: true, force: true })
+    expect(await dryRun('kafka://127.0.0.1:1')).toMatch(/^client +@platformatic\/kafka$/m)
     await rm(join(cwd, 'node_modules/@inorder/relay-rabbitmq'), { recursive: true })
     await expect(dryRun('amqp://127.0.0.1:1')).rejects.toThrow(
       'is not installed. Install @inorder/relay-rabbitmq and amqplib',
