@@ -15,7 +15,8 @@ async function rowsRead(url: string, updates: number): Promise<number> {
   const pool = new pg.Pool({ connectionString: url, max: 1 })
   const text = `select (idx_tup_fetch + seq_tup_read)::int read from pg_stat_user_tables where relname = 'events' and n_tup_upd >= $1
     and not exists (select from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid())`
-  const read = async (): Promise<number | undefined> => (await pool.query<{ read: number }>(text, [updates])).rows[0]?.read
+  const read = async (): Promise<number | undefined> =>
+    (await pool.query<{ read: number }>(text, [updates])).rows[0]?.read
   await expect.poll(read, { timeout: 30_000 }).toBeDefined()
   return (await read().finally(() => pool.end())) ?? Number.NaN
 }
@@ -42,7 +43,6 @@ describe.each(majors)('on PostgreSQL %i', (major) => {
           expect(await fixture.relay().drain()).toMatchObject({ published: events })
         }
         const each = (await rowsRead(url, events)) / events
-        ;(await import('node:fs')).appendFileSync('/tmp/rows.log', ['relay', major, size, statistics, each].join(' ') + '\n') // TMP
         expect(each).toBeLessThan(8)
       })
 
@@ -55,12 +55,13 @@ describe.each(majors)('on PostgreSQL %i', (major) => {
           await fixture.pool.query(statistics)
           const replica = await fixture.started()
           for (let first = 0; first < events; first += size)
-            await replica.store(Array.from({ length: size }, (_, at) => message('a1', { key: `key-${(first + at) % 100}` })))
+            await replica.store(
+              Array.from({ length: size }, (_, at) => message('a1', { key: `key-${(first + at) % 100}` })),
+            )
           await replica.drain()
           expect(await fixture.effects()).toHaveLength(events)
         }
         const each = (await rowsRead(url, events)) / events
-        ;(await import('node:fs')).appendFileSync('/tmp/rows.log', ['consumer', major, size, statistics, each].join(' ') + '\n') // TMP
         expect(each).toBeLessThan(history / events)
       })
     })
