@@ -8,7 +8,8 @@ import { inorder } from './terminal.ts'
 // Each question is put to two databases, of which the second has ten times the history. The events that the questions are about
 // are older than that history, so a search from the newest event on would have to read everything.
 
-const shortHistory = 8000
+/** `erase` reads a random sample of about 1,600 pages, so a much smaller table would leave no margin for that chance. */
+const shortHistory = 12_000
 const schemas = ['outbox', 'inbox_billing']
 const beganMs = Date.now()
 const minutesAgo = (minutes: number): string => new Date(beganMs - minutes * 60_000).toISOString()
