@@ -17,7 +17,7 @@ export function manyLiveness(health: ManyHealth, findMs: number): ManyProbe {
   })
 }
 
-/** One outbox that cannot be used is no reason to take the process away from the others, but another broker must stop a rolling deployment. */
+/** One outbox that cannot be used is no reason to take the process away from the other outboxes. But a relay that stands by makes the process unready, so that a rolling deployment keeps the old relays. */
 export function manyReadiness(health: ManyHealth): ManyProbe {
   const { state, list, outboxes, unavailable } = health
   const isUsable = outboxes === 0 || unavailable.length < outboxes

@@ -23,7 +23,7 @@ export const waiting = { timeout: 30_000 }
 /** A short lease only saves time. */
 export const leaseMs = 2000
 
-/** During a test, every name under `.test` is this machine, and so is the name `redis`. */
+/** During a test, the host name `redis` and every host name under `.test` resolve to this machine. */
 function resolveTestNames(): void {
   if (vi.isMockFunction(dns.lookup)) return
   const lookup = dns.lookup as (name: string, ...rest: unknown[]) => void

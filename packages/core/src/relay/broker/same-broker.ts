@@ -50,7 +50,7 @@ export class SameBroker {
     const { names, publisher, emit } = this.#options
     if (this.#isAdmitted || publisher.identity === undefined) return undefined
     const standby = await this.#compare().catch((error: unknown) => {
-      // The table is no need of publishing, so a missing grant must not stop production.
+      // A relay can publish without this table, so a missing grant must not stop production.
       if (sqlState(error) !== '42501') throw error
       const fix = `Grant its role select, insert, update and delete on ${names.table('brokers')}.`
       emit({ kind: 'notice', what: 'This relay cannot check that it has the broker of its group.', fix })

@@ -62,7 +62,8 @@ export type FatedEvent = Pick<Copy, 'eventId' | 'key' | 'type' | 'createdAt' | '
  * minute after the last purged event was handled. With a short retention it must also be nearer to that time than to the present.
  * A message has its time only in milliseconds.
  *
- * Parameters: $1 the topic, $2 `startedAt`, $3 the origin, $4 to $9 lists. Indexes: the event ids, and those of `covered`. Locks: none.
+ * Parameters: $1 the topic, $2 `startedAt`, $3 the origin, $4 to $9 one list for each property of the events.
+ * Indexes: the index of the event ids, and the indexes of `covered`. Locks: none.
  */
 export function fatesStatement(
   { inbox: { names }, topic, origin }: Backfill,
