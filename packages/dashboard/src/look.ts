@@ -1,5 +1,5 @@
 import { type Overview, overview, type WatchedOutbox } from '@inorder/core/watch'
-import { history } from '@inorder/core/internal/tools'
+import { type BackfillFacts, history, listBackfills } from '@inorder/core/internal/tools'
 import { within } from '@inorder/core/adapter'
 import { latestGap, type Reads, type Timeline, timelineOf, withRead } from './timeline.ts'
 
@@ -8,6 +8,8 @@ export interface Look extends Overview {
   /** That moment by the clock of this process. */
   readonly readAtMs: number
   readonly timeline: Timeline
+  /** The backfills whose copies are being handled. */
+  readonly backfills: readonly BackfillFacts[]
 }
 
 /** The latest look. With `error` it is an old one, or there is none yet. */
@@ -34,6 +36,8 @@ const sharedMs = 2000
 const outageMs = 500
 /** In each state. Their rows are anywhere in the table: at ten million events, 10,000 of them take 250 ms. */
 const countedEvents = 1000
+/** How long the count of a backfill's copies may take, in ms. The page must still come within its own deadline. */
+const countMs = 3000
 
 /** Looks at the outbox when someone visits, once for all visitors. Without a visitor it costs the database nothing. */
 export function createLooks(outbox: WatchedOutbox): () => Promise<Latest> {
@@ -41,6 +45,7 @@ export function createLooks(outbox: WatchedOutbox): () => Promise<Latest> {
   let running: Promise<void> | undefined
   let triedAtMs = -Infinity
   let reads: Reads = []
+  let nextCountAt = 0
 
   /** True when the gap had no more events than one read takes. */
   async function fillGap(nowMs: number): Promise<boolean> {
@@ -51,6 +56,16 @@ export function createLooks(outbox: WatchedOutbox): () => Promise<Latest> {
     return read.fromMs === gap.fromMs
   }
 
+  /** This count reads all unhandled copies. So it runs only while there are some, and takes at most a tenth of the time. */
+  async function countBackfills({ hasCopies }: Overview): Promise<Look['backfills']> {
+    if (hasCopies !== true) return []
+    const [began, known = []] = [performance.now(), latest.look?.backfills]
+    if (known.length > 0 && began < nextCountAt) return known
+    const all = await listBackfills(outbox, { statementTimeoutMs: countMs })
+    nextCountAt = began + 10 * (performance.now() - began)
+    return all.filter(({ copied, handled }) => handled !== copied)
+  }
+
   async function look(): Promise<void> {
     triedAtMs = performance.now()
     try {
@@ -59,7 +74,7 @@ export function createLooks(outbox: WatchedOutbox): () => Promise<Latest> {
       // So the charts of a busy outbox grow into the past with each refresh.
       if (await fillGap(seen.atMs)) await fillGap(seen.atMs)
       const timeline = timelineOf(reads, seen.atMs, seen.counts.oldestPendingAgeMs)
-      latest = { look: { ...seen, readAtMs, timeline }, error: undefined }
+      latest = { look: { ...seen, readAtMs, timeline, backfills: await countBackfills(seen) }, error: undefined }
     } catch (error) {
       latest = { look: latest.look, error }
     }

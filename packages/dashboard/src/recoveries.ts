@@ -11,6 +11,10 @@ export interface Recovery {
   readonly example: string | null
   /** How the requeue is going, or how it has ended. */
   readonly sentence: string
+  /** Why it has stopped early, and how many events it has not tried. That matters only while its group still has events. */
+  readonly stop?: string
+  /** The value of `--canary` that requeues the whole group at once. It is present if some events were not tried. */
+  readonly atOnce?: number
   /** Whether it has sent every event that it could send. */
   readonly isDone?: boolean
 }
@@ -31,14 +35,20 @@ export interface Recoveries {
 
 const shownMs = 3_600_000
 
-function endOf({ end, published }: RecoverReport, terms: Vocabulary): string {
+type RecoveryEnd = Omit<Recovery, 'group' | 'example'>
+
+function endOf({ end, published, matched, notTried }: RecoverReport, terms: Vocabulary): RecoveryEnd {
+  const sentence = `The requeue ended at ${time(Date.now())}, with ${plural(published, 'event')} ${terms.published}.`
   const why: Partial<Record<RecoverEnd, string>> = {
-    'failed again':
-      ' It stopped, because an event failed again. To requeue the remaining events anyway, filter the held or failed events by their error.',
-    'no answer': ` It stopped, because the ${terms.relay}s did not answer in time.`,
-    aborted: ' It was stopped.',
+    'failed again': 'It stopped, because an event failed again.',
+    'no answer': `It stopped, because the ${terms.relay}s did not answer in time.`,
+    aborted: 'It was stopped.',
   }
-  return `The requeue ended at ${time(Date.now())}, with ${plural(published, 'event')} ${terms.published}.${why[end] ?? ''}`
+  const stop = why[end]
+  if (stop === undefined) return { sentence, isDone: true }
+  if (notTried === undefined) return { sentence, stop }
+  const rest = `It has not tried ${plural(notTried, 'event')}, with which the next requeue begins.`
+  return { sentence, stop: `${stop} ${rest}`, atOnce: matched }
 }
 
 export function createRecoveries(): Recoveries {
@@ -48,8 +58,8 @@ export function createRecoveries(): Recoveries {
     start(operator, target, options, terms) {
       const { group } = target
       if (all.has(group) && all.get(group)?.endedAt === undefined) return false
-      const tell = (sentence: string, end?: { endedAt: number; isDone?: boolean }): void =>
-        void all.set(group, { ...target, sentence, ...end })
+      const tell = (sentence: string): void => void all.set(group, { ...target, sentence })
+      const finish = (end: RecoveryEnd): void => void all.set(group, { ...target, ...end, endedAt: Date.now() })
       all.delete(group)
       tell('Requeuing the first event.')
       const onProgress: RecoverOptions['onProgress'] = ({ published, requeued }) =>
@@ -57,10 +67,8 @@ export function createRecoveries(): Recoveries {
           `${published} of ${plural(requeued, 'requeued event')} ${requeued === 1 ? 'is' : 'are'} ${terms.published}.`,
         )
       operator.recover({ fingerprint: group }, { ...options, signal: closed.signal, onProgress }).then(
-        (report) =>
-          tell(endOf(report, terms), { endedAt: Date.now(), isDone: ['done', 'nothing'].includes(report.end) }),
-        (error: unknown) =>
-          tell(`The requeue stopped at ${time(Date.now())}: ${reasonOf(error)}`, { endedAt: Date.now() }),
+        (report) => finish(endOf(report, terms)),
+        (error: unknown) => finish({ sentence: `The requeue stopped at ${time(Date.now())}: ${reasonOf(error)}` }),
       )
       return true
     },

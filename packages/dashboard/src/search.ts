@@ -16,6 +16,10 @@ export interface Found {
   readonly discard?: string | undefined
 }
 
+/** A text that is too long for a key can only be a pasted error. A stored error may be cut in its middle, so its beginning finds it. */
+export const searchedPart = (query: string): string =>
+  Buffer.byteLength(query) > 1024 ? Array.from(query).slice(0, 200).join('') : query
+
 /** The row id in a search such as `#42`. */
 export const rowIdOf = (query: string): string | undefined => /^#(\d{1,18})$/.exec(query)?.[1]
 
@@ -26,8 +30,9 @@ export async function searchRecent({ operator }: Place, query: string): Promise<
   const id = rowIdOf(query)
   if (id !== undefined) {
     const why = await operator.why({ id })
+    const waits = why.state === 'retrying' || why.state === 'blocked' ? { waits: why.state } : {}
     return {
-      events: why.event === undefined ? [] : [why.event],
+      events: why.event === undefined ? [] : [{ ...why.event, ...waits }],
       similar: [],
       nextBefore: null,
       discard: discardIn(why),

@@ -59,6 +59,9 @@ code{white-space:pre-wrap;overflow-wrap:anywhere;font-size:.85rem;background:var
 p.error,h1 .error{display:block;background:var(--card);border:1px solid var(--line);border-radius:6px;padding:.45rem .7rem}.minor p.error{background:var(--soft)}
 pre{background:var(--soft);margin:0 1rem 1rem;padding:.8rem;white-space:pre-wrap;overflow-wrap:anywhere;border-radius:6px}
 
+.ways{display:grid;gap:.75rem;margin:0;padding-left:1.25rem}.ways pre{margin:.25rem 0;padding:.45rem .7rem;background:var(--card);border:1px solid var(--line);user-select:all}
+progress{display:block;width:100%;height:1.25rem;accent-color:var(--chart)}
+
 .tiles{display:grid;grid-template-columns:repeat(auto-fit,minmax(7rem,1fr));gap:.75rem}
 .tiles a{display:grid;align-content:start;padding:.65rem 1rem;color:var(--ink);text-decoration:none}.tiles a:hover{border-color:var(--chart)}
 .tiles b{font-size:1.6rem;line-height:1.25;font-variant-numeric:tabular-nums;color:var(--tone,var(--ink))}

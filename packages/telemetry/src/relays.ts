@@ -1,4 +1,4 @@
-import type { RelayMessage } from '@inorder/core/internal/tools'
+import { earlierCopies, type RelayMessage } from '@inorder/core/internal/tools'
 import type { Attributes } from '@opentelemetry/api'
 
 /** A relay of this process, as its signals describe it. */
@@ -55,7 +55,8 @@ export function createRelays(): Relays {
         name,
         slots,
         labels: isListed ? { outbox } : { outbox, relay: name },
-        openBreakers: open.size,
+        // The wait for the copies of an earlier topic ends by itself, so it must not raise the alert of an outage.
+        openBreakers: [...open].filter((destination) => !destination.startsWith(earlierCopies)).length,
       }))
     },
   }

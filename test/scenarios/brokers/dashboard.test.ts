@@ -5,15 +5,30 @@ import { dashboardFixture } from '../../../packages/dashboard/test/dashboard-fix
 
 const patience = { timeout: 90_000, interval: 250 }
 
-describe.each(['kafka', 'rabbitmq', 'sqs'] as const)('with %s behind it, the first page', (name) => {
+/** The publisher accepts an event of this size, but the broker does not. ElasticMQ stands in for SQS. */
+const tooLarge = {
+  kafka: { bytes: 2_000_000, maxEventBytes: 3_000_000, refusal: /larger than the max message size|MESSAGE_TOO_LARGE/ },
+  rabbitmq: { bytes: 200_000, maxEventBytes: 1_000_000, refusal: /is larger than (configured )?max size/ },
+  sqs: { bytes: 700_000, maxEventBytes: 1_048_576, refusal: /TooLong/ },
+}
+
+describe.each(['kafka', 'rabbitmq', 'sqs'] as const)('with %s behind it, the dashboard', (name) => {
   it.skipIf(!canStartBroker(name))(
-    'names an outage and its end, and then an event that is refused',
+    'names an outage and its end, and then an event that the broker refuses, and one that the publisher refuses',
     { timeout: 240_000 },
     async () => {
-      await using broker = await startBroker(name, { destinations: ['orders'], proxied: true })
+      await using broker = await startBroker(name, {
+        destinations: ['orders'],
+        proxied: true,
+        rabbitMqSettings: { max_message_size: '100000' },
+      })
       await using fixture = await dashboardFixture()
-      const firstPage = async (): Promise<string> => (await fixture.get('now')).text.replaceAll(/<[^>]*>/g, ' ')
-      await fixture.outbox.relay({ publisher: await broker.publisher(), onSignal: () => undefined }).start()
+      const { bytes, maxEventBytes, refusal } = tooLarge[name]
+      const page = async (path: string): Promise<string> => (await fixture.get(path)).text.replaceAll(/<[^>]*>/g, ' ')
+      const firstPage = (): Promise<string> => page('now')
+      await fixture.outbox
+        .relay({ publisher: await broker.publisher({ maxEventBytes }), onSignal: () => undefined })
+        .start()
       await expect.poll(firstPage, patience).toContain('Healthy')
 
       broker.proxy?.refuse(true)
@@ -23,8 +38,13 @@ describe.each(['kafka', 'rabbitmq', 'sqs'] as const)('with %s behind it, the fir
       broker.proxy?.refuse(false)
       await expect.poll(firstPage, patience).toMatch(/^(?!.*is unavailable)\s*Healthy/s)
 
-      await insertEvents(fixture.pool, 1, { payload: `convert_to(repeat('x', 17000000), 'UTF8')` })
-      await expect.poll(firstPage, patience).toMatch(/is held: it blocks its key.*bytes/s)
+      const payloadOf = (size: number): string => `convert_to(repeat('x', ${size}), 'UTF8')`
+      await insertEvents(fixture.pool, 1, { key: `'large'`, payload: payloadOf(bytes) })
+      await expect.poll(firstPage, patience).toContain('is held: it blocks its key')
+      for (const path of ['now', 'failures', 'blocked', 'event?id=2']) expect(await page(path), path).toMatch(refusal)
+
+      await insertEvents(fixture.pool, 1, { key: `'larger'`, payload: payloadOf(maxEventBytes + 1) })
+      await expect.poll(() => page('failures'), patience).toContain(`bytes, maxEventBytes is ${maxEventBytes}`)
     },
   )
 })

@@ -19,7 +19,7 @@ export {
   envelopeFor,
 } from '../kit/adapter/cloud-events-envelope.ts'
 export { errorText } from '../kit/error-text.ts'
-export { innermostCause } from '../kit/innermost-cause.ts'
+export { errorSummary, summaryText } from '../kit/innermost-cause.ts'
 export type { TableOf } from '../kit/option-table.ts'
 export { reasonOf } from '../kit/reason-of.ts'
 export { reconnectPauseMs } from '../kit/reconnect.ts'

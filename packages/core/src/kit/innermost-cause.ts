@@ -29,3 +29,22 @@ export const beforeCause: string = `${causeSeparator}(?=${errorStart})(?!${vague
 export function innermostCause(text: string): string {
   return text.split(new RegExp(beforeCause)).at(-1) ?? text
 }
+
+/** A database library wraps the server's error in the statement that failed, as Drizzle, Knex, MikroORM and Prisma do. */
+const statement = /^(?:(?:select|insert|update|delete|with) |Invalid `|\w+: Failed query: )/i
+
+/**
+ * The two ends of a stored error, which decide about its group, and which every list shows. `outermost` is what the handler or the adapter
+ * has said. It is absent if nothing wraps the innermost cause, or only a statement.
+ */
+export function errorSummary(text: string): { readonly outermost?: string; readonly innermost: string } {
+  const innermost = innermostCause(text)
+  const [outermost = ''] = text.split(causeSeparator, 1)
+  return innermost === text || statement.test(outermost) ? { innermost } : { outermost, innermost }
+}
+
+/** Joins the two ends of a stored error into one text. `shorten` gets each end alone, so that a long one cannot push out the other. */
+export function summaryText(text: string, shorten: (end: string) => string = (end) => end): string {
+  const { outermost, innermost } = errorSummary(text)
+  return (outermost === undefined ? '' : shorten(outermost) + causeSeparator) + shorten(innermost)
+}

@@ -1,11 +1,12 @@
 import type { FailureGroup, FailureGroups, Operator } from '@inorder/core'
-import { isErased, isEvent, plural } from '@inorder/core/internal'
+import { commandFor, isErased, isEvent, plural } from '@inorder/core/internal'
 import type { Vocabulary } from '@inorder/core/watch'
 import { applies, askedMs, groupedFailures } from '../actions.ts'
 import { given, type Html, html } from '../html.ts'
 import { actionLink, eventLink } from '../links.ts'
 import { ago, card, cause, table } from '../parts.ts'
 import type { Place } from '../place.ts'
+import type { Recovery } from '../recoveries.ts'
 
 interface Failures extends FailureGroups {
   /** The fingerprints of the groups whose requeue the page offers. */
@@ -31,34 +32,45 @@ export async function readFailures(operator: Operator, readOnly: boolean): Promi
 }
 
 function errorsOf({ example, texts, otherTexts }: FailureGroup): Html {
-  return html`${cause(example, 300)}${texts > 1 && html`<br><small>This row has ${plural(texts, 'different text')}, such as:${otherTexts.map((text) => html`<br>${given(text, 160)}`)}</small>`}`
+  return html`${cause(example, 300)}${texts > 1 && html`<br><small>This row has ${plural(texts, 'different text')}, such as:${otherTexts.map((text) => html`<br>${cause(text)}`)}</small>`}`
 }
 
 export function failureList(
-  { groups, unlisted, isCut, offered }: Failures,
-  { recoveries, folder }: Place,
+  { groups, unlisted, isCut, more, offered }: Failures,
+  { recoveries, folder, label }: Place,
   terms: Vocabulary,
 ): Html {
   const requeues = recoveries.latest()
-  const isInRow = ({ group, isDone }: (typeof requeues)[number]): boolean =>
+  const isInRow = ({ group, isDone }: Recovery): boolean =>
     isDone !== true && groups.some(({ fingerprint }) => fingerprint === group)
   const others = requeues.filter((each) => !isInRow(each))
+
+  function outcomeOf({ group, sentence, stop = '', atOnce }: Recovery): Html {
+    const command = atOnce !== undefined && commandFor({ ...terms, label }, 'requeue', { group, canary: atOnce })
+    return html`${given(`${sentence} ${stop}`.trim(), 600)}${command && html` To requeue them all at once, run <code>${command}</code>`}`
+  }
+
+  function earlierOutcomeOf(each: Recovery): Html {
+    return each.stop === undefined || more
+      ? outcomeOf(each)
+      : html`${given(each.sentence)} No event has this error any more.`
+  }
 
   function actionOf(each: FailureGroup): Html {
     const { fingerprint, lastId: id } = each
     if (!hasEvents(each)) return eventLink({ id }, folder, 'Show the message')
-    const state = requeues.filter(isInRow).find(({ group }) => group === fingerprint)?.sentence
+    const state = requeues.filter(isInRow).find(({ group }) => group === fingerprint)
     const action = offered.has(fingerprint)
       ? actionLink('Requeue …', { verb: 'recover', group: fingerprint }, folder)
       : eventLink({ id }, folder, 'Show what you can do')
-    return html`${given(state ?? '')} ${action}`
+    return html`${state && outcomeOf(state)} ${action}`
   }
 
   return html`${
     others.length > 0 &&
     card(
       'Latest requeues',
-      html`${others.map(({ example, sentence }) => html`<p>${given(sentence)} ${cause(example, 300)}</p>`)}`,
+      html`${others.map((each) => html`<p>${earlierOutcomeOf(each)} ${cause(each.example, 300)}</p>`)}`,
     )
   }<section class="card">${table(
     'Failures by cause',

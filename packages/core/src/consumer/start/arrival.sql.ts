@@ -1,11 +1,8 @@
 import type { OutboxEvent } from '../../contract/event.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { unnamedOrigin } from '../../postgres/schema/origin.sql.ts'
+import { originOfEventSql } from '../../postgres/schema/origin.sql.ts'
 
 // The relay of an inbox gives each event three words in its field `origin`. They decide whether the event may have its turn.
-
-/** The origin of event `e`. It is null for an event of another producer or of a query, which never waits for its past. */
-export const originOfEventSql: string = `case when e.outbox_id is not null then coalesce(e.origin, '${unnamedOrigin}') end`
 
 interface EventArrival {
   /** It is empty if the event never waits for its past. */

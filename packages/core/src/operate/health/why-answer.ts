@@ -10,7 +10,7 @@
  * - `failed`: out of attempts or permanently rejected, and its key continued without it.
  * - `scheduled`: its time has not come.
  * - `paused`: an operator paused its topic or its key.
- * - `unavailable`: the broker or its destination is unavailable. That counts no attempt.
+ * - `unavailable`: the broker or its destination is unavailable, or its key waits for a handler or a backfill. That counts no attempt.
  * - `no-relay`: no live relay serves its topic.
  * - `between-owners`: the relay that served its key has stopped, and the next one has not taken over.
  * - `discarded`: an operator deleted it.

@@ -28,11 +28,14 @@ export interface Backlog {
   readonly events: Readonly<Partial<Record<BacklogState, number>>>
   /** Age of the oldest pending event, since it became pending; 0 without one. */
   readonly oldestPendingAgeSeconds: number | undefined
-  /** The same without paused events. Next to thousands of those, it is the oldest of a sample. */
+  /**
+   * The same without paused events. Next to thousands of those, it is the oldest of a sample. The events of a topic whose backfill is
+   * being handled count only since the latest copy was handled.
+   */
   readonly oldestUnpausedAgeSeconds: number | undefined
-  /** Lanes blocked by a retrying or held event, or paused by an operator. */
+  /** Lanes whose first event is retrying, is held, or waits for a handler or a backfill, and lanes that an operator has paused. */
   readonly blockedLanes: number
-  /** How long the longest blocked lane has been blocked; 0 without one. */
+  /** How long the longest blocked lane has been blocked; 0 without one. The wait for the copies of an earlier topic does not count. */
   readonly oldestBlockedLaneAgeSeconds: number
   /** How long the oldest published event is past the retention of its topic; 0 when it is not. */
   readonly retentionOverdueSeconds: number | undefined
@@ -44,7 +47,8 @@ export interface Backlog {
 
 /**
  * - `ready`: pending, and not blocked. - `scheduled`: waits for its time. - `retrying`: failed, and waits for its
- *   retry. - `blocked`: behind a retrying or held event, or its topic or key is paused. - `in_flight`: at a relay, as
+ *   retry. - `blocked`: paused, waiting for a handler or a backfill, or behind an event that cannot run.
+ * - `in_flight`: at a relay, as
  *   of its last heartbeat. - `held` and `failed`: out of attempts or permanently rejected.
  */
 export type BacklogState = 'ready' | 'scheduled' | 'retrying' | 'blocked' | 'in_flight' | 'held' | 'failed'
@@ -89,17 +93,25 @@ export function toBacklog(
   vitals: OutboxVitals,
   facts: (CountedEvents & { readonly overdueSeconds: number }) | undefined,
 ): Backlog {
-  const { heldRows, held, retried, heldLanes, oldestStopSeconds, oldestTransactionSeconds, relaysAlive } = vitals
+  const { heldRows, held, retried, uncounted, heldLanes, oldestStopSeconds, oldestTransactionSeconds, relaysAlive } =
+    vitals
+  const waiting = facts?.rows.flatMap(({ wait, ageMs }) => (wait && wait.keys > 0 ? { ...wait, ageMs } : [])) ?? []
+  const events = facts && countEvents(vitals, facts)
+  // The counted keys are a random sample, so their blocked events stand for all.
+  const countedBlocked = facts === undefined ? 0 : summarize(facts, []).blocked.count
+  const waitingKeys =
+    waiting.reduce((total, { keys }) => total + keys, 0) * ((events?.blocked ?? 0) / (countedBlocked || 1))
+  const waitingSeconds = waiting.map(({ waitsFor, ageMs }) => (waitsFor === 'earlier-copies' ? 0 : (ageMs ?? 0) / 1000))
   return {
     events: {
-      ...(facts === undefined ? {} : countEvents(vitals, facts)),
-      retrying: whole(retried),
+      ...events,
+      retrying: whole(retried) + uncounted,
       held: whole(heldRows),
     },
     oldestPendingAgeSeconds: facts === undefined ? undefined : (facts.oldestMs ?? 0) / 1000,
     oldestUnpausedAgeSeconds: facts === undefined ? undefined : (facts.oldestUnpausedMs ?? 0) / 1000,
-    blockedLanes: lanesOf(retried) + lanesOf(held) + heldLanes,
-    oldestBlockedLaneAgeSeconds: oldestStopSeconds ?? 0,
+    blockedLanes: lanesOf(retried) + uncounted + lanesOf(held) + heldLanes + Math.round(waitingKeys),
+    oldestBlockedLaneAgeSeconds: Math.max(oldestStopSeconds ?? 0, ...waitingSeconds),
     retentionOverdueSeconds: facts?.overdueSeconds,
     oldestTransactionAgeSeconds: oldestTransactionSeconds ?? 0,
     relaysAlive,

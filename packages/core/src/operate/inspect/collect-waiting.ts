@@ -12,23 +12,19 @@ import { listRelaysStatement, type RelayFacts } from './list-relays.sql.ts'
  */
 export async function collectWaiting(session: SqlSession, search: Search): Promise<BigInt64Array> {
   const { filter, names } = search
-  const collect = (only: EventCriteria['only'][number], given = filter.given): Promise<BigInt64Array> =>
-    collectIds(session, {
-      ...search,
-      filter: { ...filter, given, criteria: { ...filter.criteria, only: [...filter.criteria.only, only] } },
-    })
-  const found = new Set(await collect('waiting'))
+  const collect = (further: Partial<EventCriteria>): Promise<BigInt64Array> =>
+    collectIds(session, { ...search, filter: { ...filter, criteria: { ...filter.criteria, ...further } } })
+  const found = new Set(await collect({ only: [...filter.criteria.only, 'waiting'] }))
   const relays = await queryFacts<RelayFacts>(session, listRelaysStatement(names))
   const states = relays.flatMap(({ live, state }) => (live ? state : []))
-  const values = states.flatMap(({ uncounted }) => uncounted ?? []).map(({ id }) => id)
+  if (states.some(({ uncounted = [] }) => uncounted.length > 0))
+    for (const id of await collect({ pending: 'retrying' })) found.add(id)
   if (states.some(hasUnreportedTries)) {
-    const ready = await collect('ready')
+    const ready = await collect({ pending: 'ready' })
     for (let from = 0; from < ready.length; from += collectedRows) {
       const ids = Array.from(ready.subarray(from, from + collectedRows), String)
       for (const [id] of (await session.run(firstOfKeysStatement(names, ids))).rows) found.add(BigInt(id as string))
     }
-  } else if (values.length > 0)
-    for (const id of await collect('ready', filter.given ?? { column: 'id', values }))
-      if (values.includes(String(id))) found.add(id)
+  }
   return BigInt64Array.from(found).sort()
 }

@@ -1,3 +1,5 @@
+import type { WaitsFor } from '../../contract/handler-set.ts'
+import { maxUncounted } from '../../contract/relay-state.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import {
@@ -10,20 +12,19 @@ import {
   type RowSource,
   scanSql,
 } from '../../postgres/schema/rows.sql.ts'
-import { holdsSql, isBlockedSql } from './blocked-keys.sql.ts'
+import { reportedSql, waitColumns } from '../../postgres/schema/waits.sql.ts'
+import { asWaitSql, holdsSql, type PendingState, pendingStateSql, stopSql } from './blocked-keys.sql.ts'
 
 /** Most rows of one state that are counted. A literal in the text, so that it caps the planner's estimate. */
 export const maxCounted = 100_000
 
+/** The alerts promise 2 s from commit to broker, and a relay may store an acknowledgement 1 s later. */
+export const lateMs = 3000
+
 /** An event that waits longer needs an operator, as in the alert OutboxPendingTooOld. */
 export const tooOldMs = 60_000
 
-/**
- * - `ready`: pending, and nothing blocks it.
- * - `retrying`: failed, and waits for its next attempt.
- * - `blocked`: behind a retrying or held event of its key, or its topic or key is paused.
- */
-export type CountedState = 'ready' | 'retrying' | 'blocked' | 'scheduled' | 'held' | 'failed'
+export type CountedState = PendingState | 'scheduled' | 'held' | 'failed'
 
 /** The counted events of one topic in one state. */
 export interface CountedRow {
@@ -31,6 +32,8 @@ export interface CountedRow {
   readonly state: CountedState
   /** Present if the rows are not events. */
   readonly kind?: Exclude<RowKind, 'event'>
+  /** Present if the events are blocked by a wait of their own. They then all have one `type`, if they wait for a handler. */
+  readonly wait?: { readonly waitsFor: WaitsFor; readonly type: string | null; readonly keys: number }
   readonly count: number
   /** How long the oldest of them has been pending, held or failed, in ms. Null for scheduled events. */
   readonly ageMs: number | null
@@ -42,26 +45,59 @@ export interface CountedRow {
 
 export interface CountedEvents {
   readonly rows: readonly CountedRow[]
-  /** Which scans reached their limit: what they counted is at least that many. */
-  readonly more: Readonly<Record<'inLine' | 'waiting' | EndedKind, boolean>>
+  /** Which scans reached their limit: what they counted is at least that many. `uncounted` is the limit of a relay's report. */
+  readonly more: Readonly<Record<'inLine' | 'waiting' | 'uncounted' | EndedKind, boolean>>
   /** How long the oldest pending event has been ready, in ms. Null when there is none. */
   readonly oldestMs: number | null
-  /** The same without events that an operator has paused, and those behind them. */
+  /** How late the oldest of them is, without events that an operator has paused, and those behind them. */
   readonly oldestUnpausedMs: number | null
+  /** Whether copies of a backfill are among the pending events that were read. */
+  readonly hasCopies?: boolean
+  /** For each topic whose backfill makes progress, how many ms ago a copy was last handled. */
+  readonly copying?: ReadonlyMap<string, number>
 }
 
 export const nothingCounted: CountedEvents = {
   rows: [],
-  more: { inLine: false, waiting: false, held: false, failed: false, unreadable: false, damage: false },
+  more: {
+    inLine: false,
+    waiting: false,
+    uncounted: false,
+    held: false,
+    failed: false,
+    unreadable: false,
+    damage: false,
+  },
   oldestMs: null,
   oldestUnpausedMs: null,
+}
+
+/**
+ * A backfill stores all its copies at once, so their age says nothing about the consumer. The events of its topics are late only by the
+ * time since a copy was last handled.
+ */
+export const latenessOf = ({ copying }: Pick<CountedEvents, 'copying'>, topic: string, waitedMs: number): number =>
+  Math.min(waitedMs, copying?.get(topic) ?? Infinity)
+
+/** Builds `copying` from the latest 10,000 events that were handled within `tooOldMs`. The topics of one backfill share their progress. */
+function copyingSql(names: Names): string {
+  const handled = scanSql(names, 'published', {
+    columns: 'topic, came_by, published_at',
+    and: `published_at > now() - interval '${String(tooOldMs)} ms'`,
+    direction: 'desc',
+    most: 10_000,
+  })
+  return `(select jsonb_object_agg(topic, ${ageSql('at')}) from (
+    select topic, max(at) over (partition by ran_at) at from ${names.quotedSchema}.backfills
+    left join (select topic, max(published_at) at from (${handled}) e where came_by = 'backfill' group by topic) copies using (topic)) b
+    where at is not null)`
 }
 
 /**
  * Counts unpublished rows by topic, state and kind. The counts, the verdict and the metrics all come from this statement.
  *
  * Parameters: $1 rows to read of each set, at most 100,000. Indexes: `lane`, `waiting`, those of `endedSetsOf`, and the first
- * 1,000 entries of `arrival`. Locks: none.
+ * 1,000 entries of `arrival`. If an event is late in an inbox that has had a backfill, also `published`. Locks: none.
  *
  * - Entries of published and purged rows cost a read each until vacuum removes them. An old snapshot of another session
  *   delays that.
@@ -75,33 +111,42 @@ export function countEventsStatement(names: Names, source: RowSource = {}): (lim
     most: maxCounted,
     limit: '$1::int',
   })
+  const inLine = keysInLineSql(names, source, bounded(`lane, available_at, ready_at, ${waitColumns(source)}`))
+  const ofBackfills = `'hasCopies', exists (select from unpublished_events where status = 'pending' and came_by = 'backfill'),
+    'copying', case when ready_at < now() - interval '${String(lateMs)} ms' and exists (select from ${names.quotedSchema}.backfills) then ${copyingSql(names)} end,`
   const text = `with pauses as materialized (${holdsSql(names)}),
 unpublished_events as materialized (
-  select e.*, ${isBlockedSql('e')} blocked from (${keysInLineSql(names, source, bounded('lane, available_at, ready_at'))}) e),
+  select e.*, count(stop) over (partition by lane order by id rows unbounded preceding) > (stop is not null)::int is_behind
+  from (select e.*, ${stopSql(names, source)} stop from (${inLine}) e offset 0) e),
 waiting_events as materialized (${scanSql(names, 'waiting', bounded('available_at, created_at'))}),
 ${endedRowsSql(names, source, bounded('failed_at'))},
 pending_events as materialized (
   select id, lane, topic, ready_at from unpublished_events where status = 'pending'
   union all (${scanSql(names, 'pending', { as: 'oldest', columns: 'id, lane, topic, ready_at', most: 1000 })})),
-oldest_event as materialized (
-  select min(ready_at) ready_at, case when (select topics is null and lanes is null from pauses) then min(ready_at) else (
-    select min(ready_at) from (
-      select ready_at, bool_or(topic = any((select topics from pauses)::text[])) over (partition by lane order by id)
-        or lane = any((select lanes from pauses)::bigint[]) paused from pending_events) e where paused is not true) end unpaused_at
-  from pending_events),
+unpaused_events as (
+  select topic, ready_at from pending_events where (select topics is null and lanes is null from pauses)
+  union all select topic, ready_at from (
+    select topic, ready_at, bool_or(topic = any((select topics from pauses)::text[])) over (partition by lane order by id)
+      or lane = any((select lanes from pauses)::bigint[]) paused from pending_events) e
+  where paused is not true and (select topics is not null or lanes is not null from pauses)),
+summary as materialized (
+  select jsonb_build_object(${source.hasStarts === true ? ofBackfills : ''} 'oldestMs', ${ageSql('ready_at')},
+    'unpaused', (select jsonb_object_agg(topic, ${ageSql('since')}) from (select topic, min(ready_at) since from unpaused_events group by topic) e),
+    'more', (select coalesce(jsonb_object_agg(ended_as, true), '{}') from cut_kinds) || jsonb_build_object(
+      'inLine', (select count(*) from unpublished_events) >= $1::int, 'waiting', (select count(*) from waiting_events) >= $1::int,
+      'uncounted', exists (select from ${reportedSql(names, 'uncounted')} group by r.id having count(*) >= ${String(maxUncounted)}))) facts
+  from (select min(ready_at) ready_at from pending_events) oldest),
 counts as (
-  select topic, kind, case when available_at is not null then 'retrying' when blocked then 'blocked' else 'ready' end state, count(*) events,
-    min(ready_at) since, min(case when available_at is not null or not blocked then greatest(available_at, ready_at) end) due_at, min(id) example
-    from unpublished_events where status = 'pending' group by 1, 2, 3
-  union all select topic, kind, 'scheduled', count(*), null, min(greatest(available_at, created_at)), (array_agg(id order by available_at, id))[1]
-    from waiting_events where status = 'scheduled' group by 1, 2
-  union all select topic, kind, status, count(*), min(failed_at), null, case when status = 'failed' or kind = 'damage' then max(id) else min(id) end
-    from ended_rows group by 1, 2, 3)
-select (select coalesce(jsonb_object_agg(ended_as, true), '{}') || jsonb_build_object(
-    'inLine', (select count(*) from unpublished_events) >= $1::int, 'waiting', (select count(*) from waiting_events) >= $1::int) from cut_kinds),
-  ${ageSql('ready_at')}, ${ageSql('unpaused_at')},
-  topic, kind, state, events, ${ageSql('since')}, case when due_at <= clock_timestamp() then ${ageSql('due_at')} end, example
-from oldest_event left join counts on true`
+  select topic, kind, state, count(*) events, min(ready_at) since, min(greatest(available_at, ready_at)) filter (where state <> 'blocked') due_at,
+    min(id) example, ${asWaitSql('stop')} waits_for, case when stop = 'handler' then type end waiting_type, count(*) filter (where not is_behind) keys
+    from (select *, ${pendingStateSql('stop', 'is_behind')} state from unpublished_events where status = 'pending') e group by 1, 2, 3, 8, 9
+  union all select topic, kind, 'scheduled', count(*), null, min(greatest(available_at, created_at)), (array_agg(id order by available_at, id))[1],
+    null, null, null from waiting_events where status = 'scheduled' group by 1, 2
+  union all select topic, kind, status, count(*), min(failed_at), null, case when status = 'failed' or kind = 'damage' then max(id) else min(id) end,
+    null, null, null from ended_rows group by 1, 2, 3)
+select case when row_number() over () = 1 then facts end, topic, kind, state, events, ${ageSql('since')},
+  case when due_at <= clock_timestamp() then ${ageSql('due_at')} end, example, waits_for, waiting_type, keys
+from summary left join counts on true`
   return (limit) => ({ text, values: [limit] })
 }
 
@@ -111,27 +156,42 @@ function ageSql(time: string): string {
 
 const msOf = (value: unknown): number | null => (value === null || value === undefined ? null : Number(value))
 
+/** The first column of the first row. */
+interface Summary extends Pick<CountedEvents, 'oldestMs' | 'hasCopies'> {
+  readonly more: Partial<CountedEvents['more']>
+  /** The age of the oldest event of each topic, in ms. */
+  readonly unpaused: Readonly<Record<string, number>> | null
+  readonly copying?: Readonly<Record<string, number>> | null
+}
+
 export function readCounted(rows: readonly Row[]): CountedEvents {
-  const [more, oldest, unpaused] = rows[0] ?? []
+  const { more, oldestMs, unpaused, hasCopies, copying } = JSON.parse(rows[0]?.[0] as string) as Summary
+  const progress = copying ? { copying: new Map(Object.entries(copying)) } : {}
+  const lateness = Object.entries(unpaused ?? {}).map(([topic, ms]) => latenessOf(progress, topic, ms))
   return {
-    more: { ...nothingCounted.more, ...(JSON.parse(more as string) as Partial<CountedEvents['more']>) },
-    oldestMs: msOf(oldest),
-    oldestUnpausedMs: msOf(unpaused),
-    rows: rows.flatMap(([, , , topic, kind, state, count, age, due, example]) =>
-      topic === null
-        ? []
-        : [
-            {
-              topic: topic as string,
-              state: state as CountedState,
-              ...(kind !== 'event' && { kind: kind as Exclude<RowKind, 'event'> }),
-              count: Number(count),
-              ageMs: msOf(age),
-              dueMs: msOf(due),
-              example: example as string,
-            },
-          ],
-    ),
+    more: { ...nothingCounted.more, ...more },
+    oldestMs,
+    oldestUnpausedMs: unpaused === null ? null : lateness.reduce((most, ms) => Math.max(most, ms)),
+    ...(hasCopies === true && { hasCopies }),
+    ...progress,
+    rows: rows.flatMap((row) => (row[1] === null ? [] : readRow(row, progress))),
+  }
+}
+
+function readRow(row: Row, progress: Pick<CountedEvents, 'copying'>): CountedRow {
+  const [, topic, kind, state, count, age, due, example, waitsFor, type, keys] = row
+  const dueMs = msOf(due)
+  return {
+    topic: topic as string,
+    state: state as CountedState,
+    ...(kind !== 'event' && { kind: kind as Exclude<RowKind, 'event'> }),
+    ...(waitsFor !== null && {
+      wait: { waitsFor: waitsFor as WaitsFor, type: type as string | null, keys: Number(keys) },
+    }),
+    count: Number(count),
+    ageMs: msOf(age),
+    dueMs: dueMs && latenessOf(progress, topic as string, dueMs),
+    example: example as string,
   }
 }
 

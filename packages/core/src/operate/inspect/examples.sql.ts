@@ -5,7 +5,7 @@ import { causeSql } from './failure-groups.sql.ts'
 
 /** What advice needs to know about the event that stands for a problem. */
 export interface ExampleFacts extends Pick<EventFacts, 'id' | 'eventId' | 'topic' | 'type' | 'attempts' | 'lastError'> {
-  /** The innermost cause of its last error. */
+  /** Its last error, as far as that decides about the group. */
   readonly cause: string
   /** The group of that cause. It is present only if several events are held or have failed. */
   readonly fingerprint?: string | undefined

@@ -27,14 +27,14 @@ import type { OperatorParts } from '../session.ts'
 
 /** Events that failed for what looks like the same cause. */
 export interface FailureGroup {
-  /** Identifies the group by its innermost cause, without the values that differ between events. It stays valid while other groups change. */
+  /** Identifies the group by its outermost message and its innermost cause, without the values that differ between events. It stays valid while other groups change. */
   readonly fingerprint: string
   readonly outcome: string | null
   /** The latest error of the group, complete. */
   readonly example: string | null
-  /** How many different innermost causes the group has. They differ only in what looks like values. */
+  /** How many different errors the group has, by those two parts. They differ only in what looks like values. */
   readonly texts: number
-  /** Up to three innermost causes of the group that differ from the cause in `example`. */
+  /** Up to three errors of the group that differ from `example`, each shortened to those two parts. */
   readonly otherTexts: readonly string[]
   readonly failed: number
   /** How many of them are held. */
@@ -120,7 +120,7 @@ function summaryOf(fingerprint: string, members: readonly FailedRow[]): Omit<Fai
 /** A health check reads only this many failures to find the group of one of them. */
 const comparedRows = 1000
 
-/** Returns the fingerprints of these innermost causes among the latest failures. */
+/** Returns the fingerprints of these errors among the latest failures. */
 export async function groupsOfCauses(
   session: SqlSession,
   names: Names,

@@ -1,10 +1,13 @@
 import { createHash } from 'node:crypto'
+import { errorSummary } from '../../kit/innermost-cause.ts'
 
 // No list can say which part of an error is a name from the code, and which is a value from an event. So the failed events decide:
 //
 // 1. Errors have the same shape if they differ only in words that may be values. Such a word is quoted, has a digit, or has a capital
 //    after a small letter.
 // 2. Within a shape, such a word is a name if the events repeat a few spellings of it. Names divide the shape into groups.
+//
+// Both rules are about the innermost cause. If a handler or an adapter has wrapped it, the shape of that outermost message counts too.
 //
 // A fingerprint is the hash of a shape. If the shape has names, their positions and their hash follow. So a fingerprint selects the same
 // events after other groups have been requeued.
@@ -29,9 +32,15 @@ interface ErrorParts {
 }
 
 function partsOf(cause: string): ErrorParts {
+  const { outermost, innermost } = errorSummary(cause)
+  const parts = partsOfMessage(innermost)
+  return outermost === undefined ? parts : { ...parts, shape: `${partsOfMessage(outermost).shape}< ${parts.shape}` }
+}
+
+function partsOfMessage(message: string): ErrorParts {
   const values: string[] = []
   let shape = ''
-  for (const word of cause.match(words) ?? []) {
+  for (const word of message.match(words) ?? []) {
     if (shape.length >= mostOfAShape.characters || values.length === mostOfAShape.values) break
     const isValue = mayBeValue.test(word)
     if (isValue) values.push(word)
@@ -59,7 +68,7 @@ function isName(events: readonly ErrorParts[], position: number): boolean {
   return 2 * counts.size <= events.length && commonest.reduce((a, b) => a + b) >= withStrays.share * events.length
 }
 
-/** Returns the fingerprint of each of these innermost causes, of which each stands for one event. Pure. */
+/** Returns the fingerprint of each of these errors, of which each stands for one event. Pure. */
 export function fingerprintsOf(causes: readonly string[]): string[] {
   const known = new Map<string, ErrorParts>()
   const all = causes.map((cause) => known.getOrInsertComputed(cause, partsOf))
@@ -76,7 +85,7 @@ export function fingerprintsOf(causes: readonly string[]): string[] {
   return all.map((parts) => found.get(parts) as string)
 }
 
-/** Whether an innermost cause belongs to the group with this fingerprint. Pure. */
+/** Whether an error belongs to the group with this fingerprint. Pure. */
 export function isInGroup(group: string, cause: string): boolean {
   return fingerprint(partsOf(cause), Number.parseInt(group.split('-')[1] ?? '0', 36)) === group
 }

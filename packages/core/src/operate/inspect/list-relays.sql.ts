@@ -2,6 +2,7 @@ import type { Statement } from '../../contract/sql-client.ts'
 import type { RelayState } from '../../contract/relay-state.ts'
 import { millisSql } from './event-facts.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { reportedSql } from '../../postgres/schema/waits.sql.ts'
 
 /** A registered relay, as JSON. */
 export interface RelayFacts {
@@ -27,8 +28,8 @@ export interface RelayFacts {
  * fragment of other statements. Parameters: $1 topic or null.
  */
 export function uncountedSql(names: Names): string {
-  return `(select coalesce(jsonb_agg(uncounted order by (uncounted->>'forMs')::float8 desc), '[]') from ${names.table('relays')} r
-    cross join jsonb_array_elements(r.state->'uncounted') uncounted where r.expires_at > clock_timestamp() and ($1::text is null or uncounted->>'topic' = $1))`
+  return `(select coalesce(jsonb_agg(entry order by (entry ->> 'forMs')::float8 desc), '[]') from ${reportedSql(names, 'uncounted')}
+    where $1::text is null or entry ->> 'topic' = $1)`
 }
 
 /**

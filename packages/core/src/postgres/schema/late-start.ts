@@ -1,4 +1,5 @@
-import { inlineCommand } from '../../kit/printed-command.ts'
+import { commandFor } from '../../kit/printed-command.ts'
+import { backfillPauseReason, waitingPauseHolder } from './backfill-marks.sql.ts'
 import { beganAtMs } from './origin.sql.ts'
 
 // The events of a topic and origin that a consumer has joined late wait for a destination of their own. A replica reports that
@@ -39,13 +40,43 @@ export const awaitsFirstEvent = (topic: string): WaitWords => ({
   action: 'Ask again in a few seconds.',
 })
 
+/** One way to end the wait. `code` is a command or an option, which a person copies. */
+interface WayOn {
+  readonly lead: string
+  readonly code: string
+  readonly note: string
+}
+
 /** The backfill comes first, because it is right whatever the consumer has missed. */
+export const waysOn = (topic: string, consumer: string | undefined): WayOn[] => [
+  {
+    lead: "Run a backfill, with a query for the producer's rows",
+    code: commandFor(undefined, 'backfill', { topic, consumer, query: 'YOUR_QUERY' }),
+    note: 'Leave out --query only if the outbox has an event for every change since the first row.',
+  },
+  {
+    lead: 'Only if you know that the consumer has missed nothing, deploy it with this option instead',
+    code: "startAt: 'oldest'",
+    note: "Remove the option afterwards. It has missed nothing if it continues the queue or group of a program that has applied the past, if the type of the topic's first event is not routed to it, or if an earlier test has published that event.",
+  },
+  {
+    lead: 'If it needs no past, as a mailer does not, deploy it with this option',
+    code: "startAt: 'now'",
+    note: 'It then skips the events from before its first deployment.',
+  },
+]
+
 export const joinedLate = (topic: string, consumer: string | undefined): WaitWords => ({
   sentence: `The topic ${topic} waits for a backfill or for the option startAt, because the consumer has joined late, and would begin in the middle of its keys.`,
-  action: [
-    `Run ${inlineCommand(undefined, 'backfill', { topic, consumer, query: 'YOUR_QUERY' })}, with a query for the producer's rows. Leave out --query only if the outbox has an event for every change since the first row.`,
-    "Only if you know that the consumer has missed nothing, deploy it with startAt: 'oldest' instead, and remove that option afterwards.",
-    "That is the case if it lacks the topic's first event only because that event's type is not routed to it, or because an earlier test has published that event.",
-    "If it needs no past, as a mailer does not, deploy it with startAt: 'now', which skips the events from before its first deployment.",
-  ].join(' '),
+  action: waysOn(topic, consumer)
+    .map(({ lead, code, note }) => `${lead}: \`${code}\`. ${note}`)
+    .join(' '),
 })
+
+/** Version 0.12 has stored the wait as a pause, which stays until a newer replica runs. */
+export function isLateStartPause(
+  { topic, reason, heldBy }: Readonly<Record<'topic' | 'reason' | 'heldBy', string | null>>,
+  { isInbox }: { readonly isInbox: boolean },
+): boolean {
+  return isInbox && topic !== null && reason === backfillPauseReason && heldBy === waitingPauseHolder
+}

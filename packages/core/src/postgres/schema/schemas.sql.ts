@@ -59,11 +59,12 @@ export const secondIdSql =
  * Parameters: $1 patterns of LIKE. Reads the catalog. Locks: none.
  *
  * The function of its trigger shows that a schema is an inbox. The list of migrations would need a right in each schema, and
- * could be locked.
+ * could be locked. The third column says whether the schema has the table `starts`.
  */
 function listStatement(patterns: readonly string[]): Statement {
   return {
-    text: `select nspname, exists (select from pg_proc where proname = 'remember_discarded' and pronamespace = n.oid)
+    text: `select nspname, exists (select from pg_proc where proname = 'remember_discarded' and pronamespace = n.oid),
+  exists (select from pg_class where relname = 'starts' and relnamespace = n.oid)
 from pg_namespace n where nspname like any($1::text[]) and (
   select count(*) from pg_class c where c.relnamespace = n.oid and c.relkind in ('r', 'p', 'f', 'v') and c.relname in ('events', 'slots', 'group_topics')) = 3
 order by nspname`,

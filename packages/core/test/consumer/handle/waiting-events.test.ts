@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { lacksHandler } from '../../../src/consumer/handle/choose-handler.ts'
-import { isUnknownToOwnerSql } from '../../../src/consumer/handle/unknown-types.sql.ts'
+import { isUnknownToOwnerSql } from '../../../src/postgres/schema/waits.sql.ts'
 import { overview } from '../../../src/entries/watch.ts'
 import { defineEvents, type EventKind, fromPg, type HandlerSet } from '../../../src/index.ts'
 import { namesOf } from '../../../src/postgres/schema/names.ts'

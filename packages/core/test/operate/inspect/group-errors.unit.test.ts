@@ -39,6 +39,24 @@ describe('the groups of errors', () => {
     }
   })
 
+  it('are divided by the shape of the outermost message, but not by its values, by a statement or by the errors in between', () => {
+    const cause = 'error [23505]: duplicate key'
+    const alike = [
+      ['Error: No tax for order 1 < ', 'Error: No tax for order 2 < Error: Failed query: select < '],
+      ['Error: No mail for order 1 < '],
+      ['Error: Update failed < '],
+      [
+        '',
+        'Error: Failed query: select < ',
+        'insert into a values ($1) < ',
+        'Invalid `prisma.a.create()` invocation: < ',
+      ],
+    ]
+    const groups = alike.map((wrappers) => [...new Set(fingerprintsOf(wrappers.map((wrapper) => wrapper + cause)))])
+    expect(groups.map(({ length }) => length)).toEqual([1, 1, 1, 1])
+    expect(new Set(groups.flat()).size).toBe(4)
+  })
+
   it('keep their fingerprints when another group has been requeued', () => {
     const [address = [], vatId = []] = causes.map((cause, index) =>
       Array.from({ length: 20 }, (_, n) => cause(20 * index + n)),

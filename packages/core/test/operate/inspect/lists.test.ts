@@ -81,7 +81,9 @@ describe('failures', () => {
 
     expect(texts.map(innermostCause)).toEqual(wrappers.flatMap(() => causes))
     const { groups } = await fixture.operator.failures()
-    expect(groups.map((group) => group.failed)).toEqual(Array<number>(causes.length + 1).fill(3))
+    // The statement divides no group, but the message of the third wrapper does.
+    const times = (size: number): number[] => Array<number>(causes.length).fill(size)
+    expect(groups.map((group) => group.failed)).toEqual([3, ...times(2), ...times(1)])
   })
 })
 
@@ -140,6 +142,32 @@ describe('recover', () => {
     expect(report).toMatchObject({ end: 'failed again', step: 1, requeued: 1, published: 0, failedAgain: 1 })
     expect(report.causes).toHaveLength(1)
     expect(await fixture.states()).toEqual({ failed: 24, pending: 1 })
+  })
+
+  it('reaches the events that work when it is repeated, although the first event of the group still fails', async () => {
+    await using fixture = await outboxFixture(({ key }) => (key === '1' ? rejected : undefined))
+    await insertEvents(fixture.pool, 12, { ...failed, key: 'n::text', last_error: `'Error: the broker says no'` })
+    await using _ = await fixture.polling({ maxAttempts: 1 })
+    const recover = async () => fixture.operator.recover({ fingerprint: await groupOf(fixture.operator) })
+    expect(await recover()).toMatchObject({ end: 'failed again', published: 0, notTried: 11 })
+    expect(await recover()).toMatchObject({ end: 'failed again', matched: 12, published: 11, failedAgain: 1 })
+  })
+
+  it('keeps the order of a key whose first event has failed last', async () => {
+    await using fixture = await outboxFixture()
+    await insertEvents(fixture.pool, 4, { ...failed, key: '(n % 2)::text', failed_at: `now() - n * interval '1 min'` })
+    await using _ = await fixture.polling()
+    await fixture.operator.recover({ fingerprint: await groupOf(fixture.operator) }, { growth: 1 })
+    expect(fixture.delivered).toEqual(['2', '4', '1', '3'])
+  })
+
+  it('requeues a group in one step, also if it has more events than one filter takes', async () => {
+    await using fixture = await outboxFixture()
+    await insertEvents(fixture.pool, 10_001, { ...failed, status: `'held'`, key: 'n::text' })
+    const target = { fingerprint: await groupOf(fixture.operator) }
+    const report = await fixture.operator.recover(target, { canary: 10_001, answerTimeoutMs: 1 })
+    expect(report).toMatchObject({ end: 'no answer', step: 1, requeued: 10_001 })
+    expect(report).not.toHaveProperty('notTried')
   })
 
   it('reports when no relay answers in time, and when it was interrupted', async () => {

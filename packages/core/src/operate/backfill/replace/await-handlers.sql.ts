@@ -1,8 +1,8 @@
-import { needsPersonSql } from '../../../consumer/handle/unknown-types.sql.ts'
 import type { Statement } from '../../../contract/sql-client.ts'
 import { isBackfilledSql } from '../../../postgres/schema/backfill-marks.sql.ts'
 import type { Names } from '../../../postgres/schema/names.ts'
 import { isSkippedSql, rowSets } from '../../../postgres/schema/rows.sql.ts'
+import { needsPersonSql } from '../../../postgres/schema/waits.sql.ts'
 import type { Backfill } from '../backfill-parts.ts'
 
 /**

@@ -1,10 +1,10 @@
 import { compareTables, startConsumerAfter, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { named, plural, span } from '../../../kit/wording.ts'
-import type { CountedRow } from '../../inspect/count-events.sql.ts'
+import { type CountedRow, lateMs } from '../../inspect/count-events.sql.ts'
 import type { EventFacts, LineFacts } from '../../inspect/event-facts.sql.ts'
 import { isServed, longestDue, rowsIn, sightedRows, total, type VerdictFacts } from '../facts.ts'
 import { events, time } from '../phrases.ts'
-import { type DoctorEntry, type Judged, lateMs } from '../problem.ts'
+import { type DoctorEntry, type Judged } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 import { findSlowDatabase } from './slow-database.ts'
 

@@ -1,3 +1,4 @@
+import { maxUncounted } from '../../../contract/relay-state.ts'
 import { capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { amount, plural } from '../../../kit/wording.ts'
 import type { EventFacts, FailureFacts, LineFacts, OwnerFacts } from '../../inspect/event-facts.sql.ts'
@@ -12,12 +13,14 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
   const { nowMs, counted, blocked, relays, terms } = facts
   const isPaused = (event: { readonly topic: string; readonly lane?: string }): boolean =>
     blocked.pauses.some(({ topic, lane }) => topic === event.topic || lane === event.lane)
-  const all = blocked.keys.map(({ blockedBy }) => blockedBy).filter(({ status }) => status === 'pending')
+  const all = blocked.keys
+    .map(({ blockedBy }) => blockedBy)
+    .filter(({ status, waitsFor }) => status === 'pending' && waitsFor === undefined)
   const listed = all.filter((event) => !isPaused(event))
   const counts = rowsIn(counted, 'retrying')
   // The counts know only topics, so they are needed only for the events that are not listed.
-  const rows = total(counts) > all.length ? counts.filter((row) => !isPaused(row)) : []
-  const count = Math.max(listed.length, total(rows)) + blocked.uncounted.length
+  const rows = total(counts) > all.length + blocked.uncounted.length ? counts.filter((row) => !isPaused(row)) : []
+  const count = Math.max(listed.length + blocked.uncounted.length, total(rows))
   if (count === 0) return undefined
   const [first] = listed.toSorted((a, b) => a.readyAtMs - b.readyAtMs)
   const [uncounted] = blocked.uncounted
@@ -32,7 +35,7 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
   // Without a counted attempt, nothing shows that the event is the cause.
   const advice =
     count === blocked.uncounted.length
-      ? `Fix what the error names, or check whether ${terms.callee} hangs or is overloaded. The ${terms.relay}s keep trying. They do not count these tries as attempts, so the events count as ready.`
+      ? `Fix what the error names, or check whether ${terms.callee} hangs or is overloaded. The ${terms.relay}s keep trying. They do not count these tries as attempts.${counted.more.uncounted ? ` Each reports only ${String(maxUncounted)} such events, so further ones count as ready.` : ''}`
       : `Fix the cause, and the next attempt unblocks the key.${example === undefined ? '' : ` ${toRetryNow(example, terms)}`}`
   const isOne = count === 1 && !counted.more.inLine
   const subject = first === undefined ? 'An event' : capital(eventName(first))
@@ -41,7 +44,9 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
     severity: severityOf(forMs),
     sentence: isOne
       ? `${subject} is retrying${first !== undefined && blocksNothing(first) ? '' : ', and blocks its key'}.`
-      : capital(`${amount(count, counted.more.inLine ? 'at least' : 'exactly', 'retrying event')} block their keys.`),
+      : capital(
+          `${amount(count, counted.more.inLine || counted.more.uncounted ? 'at least' : 'exactly', 'retrying event')} block their keys.`,
+        ),
     sinceMs: nowMs - forMs,
     error: example?.lastError ?? uncounted?.cause ?? null,
     action: `${relays.length === 0 ? `No ${terms.relay} is running now. ` : ''}${advice}`,
@@ -54,7 +59,7 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
 function uncountedEntry(facts: VerdictFacts): DoctorEntry[] {
   const all = facts.blocked.uncounted
   return all.slice(0, 1).map(({ id, topic, tries, forMs, cause }) => ({
-    what: `${plural(all.length, 'event blocks its key and is', 'events block their keys and are')} retried without counting attempts. #${id} of ${topic} was tried ${times(tries)} in ${Math.round(forMs / 1000)} s: ${cause}`,
+    what: `${facts.counted.more.uncounted ? 'At least ' : ''}${plural(all.length, 'event blocks its key and is', 'events block their keys and are')} retried without counting attempts. #${id} of ${topic} was tried ${times(tries)} in ${Math.round(forMs / 1000)} s: ${cause}`,
     evidence: { events: all.length, first: id, topic, tries, forMs, cause },
     commands: [whyCommand(facts, id)],
   }))

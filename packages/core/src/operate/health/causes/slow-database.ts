@@ -1,7 +1,8 @@
 import { fineSpan, span } from '../../../kit/wording.ts'
 import { noticeableMs, slowLimitsMs } from '../../../postgres/connection/slow-limits.ts'
+import { lateMs } from '../../inspect/count-events.sql.ts'
 import type { VerdictFacts } from '../facts.ts'
-import { type Judged, lateMs, severityOf } from '../problem.ts'
+import { type Judged, severityOf } from '../problem.ts'
 
 export const bringStandbyBack =
   'Bring back a standby that synchronous_standby_names lists, or let it catch up. Do not end a waiting commit, because it would become visible although a failover can lose it.'
