@@ -236,7 +236,7 @@ export const coreOptions: readonly Described[] = [
   },
   {
     title: 'diagnose',
-    text: 'Runs the checks of [`inorder doctor`](doctor.md) from your code. Import it from `@inorder/core/doctor`.',
+    text: 'Runs the checks of [`npx @inorder/cli doctor`](doctor.md) from your code. Import it from `@inorder/core/doctor`.',
     interface: 'DiagnoseOptions',
     table: diagnoseTable,
   },

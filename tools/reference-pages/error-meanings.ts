@@ -37,18 +37,18 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   SCHEMA_MISSING: {
     happened: 'This schema of this database has no outbox, or no inbox if the error comes from a consumer.',
-    fix: 'Check the option `schema` and the database. Then call `migrate()` on the outbox or the consumer, or run the SQL that `inorder migrate sql --missing` prints with your migration tool, in one transaction.',
+    fix: 'Check the option `schema` and the database. Then call `migrate()` on the outbox or the consumer, or run the SQL that `npx @inorder/cli migrate sql --missing` prints with your migration tool, in one transaction.',
   },
   SCHEMA_BEHIND: {
     happened: 'The schema lacks migrations that this code needs.',
-    fix: 'Run `outbox.migrate()`, or `consumer.migrate()` for an inbox. With [your own migration tool](../manual/6-your-database-library.md#create-and-migrate-the-tables), run the SQL that `inorder migrate sql --missing` prints. Old code works with the newer schema, so migrate before you deploy.',
+    fix: 'Run `outbox.migrate()`, or `consumer.migrate()` for an inbox. With [your own migration tool](../manual/6-your-database-library.md#create-and-migrate-the-tables), run the SQL that `npx @inorder/cli migrate sql --missing` prints. Old code works with the newer schema, so migrate before you deploy.',
   },
   SCHEMA_CHANGED: {
     happened: `The outbox was moved from another server, and one of two things differs:
 
 - This server hashes keys differently, so the new events of a key could overtake its pending events.
 - The event id sequence is behind the table, so new events would overtake pending ones.`,
-    fix: 'If the hash differs, publish all pending events on the old server, and then create a new outbox on this server. If the sequence is behind, stop your writers, and run the SQL that `inorder doctor` prints. [Upgrade PostgreSQL](../topics/upgrade.md#upgrade-postgresql) shows how to copy the sequence.',
+    fix: 'If the hash differs, publish all pending events on the old server, and then create a new outbox on this server. If the sequence is behind, stop your writers, and run the SQL that `npx @inorder/cli doctor` prints. [Upgrade PostgreSQL](../topics/upgrade.md#upgrade-postgresql) shows how to copy the sequence.',
   },
   SCHEMA_TAKEN: {
     happened:
@@ -87,7 +87,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   TABLE_BUSY: {
     happened:
       'A migration or a change of the ordering did not get its lock, because other transactions used the table the whole time.',
-    fix: 'Look for a long transaction with `inorder doctor`, then call again.',
+    fix: 'Look for a long transaction with `npx @inorder/cli doctor`, then call again.',
   },
   DATABASE_UNREACHABLE: {
     happened:

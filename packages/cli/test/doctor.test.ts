@@ -28,7 +28,7 @@ const ours = (text: string): string[] =>
     .split('\n')
     .filter((line) => !/(horizon|idle-transactions|prepared-transactions|replication-slots|durability)/.test(line))
 
-describe('inorder doctor', () => {
+describe('npx @inorder/cli doctor', () => {
   test('shows findings as a table, worst first, each with its fix; an error exits with 1', async () => {
     await fixture.pool.query('alter sequence outbox.events_id_seq cache 10')
     await fixture.insert(2, failed)
@@ -43,7 +43,7 @@ describe('inorder doctor', () => {
     expect(lines[2]).toMatch(/^warning {3}relays +No relay is alive\.$/)
     expect(lines[3]).toMatch(/^warning {3}failed-events +2 events failed/)
     expect(stdout).toContain('alter table "outbox".events alter column id set cache 1 set increment by 1 set no cycle;')
-    expect(stdout).toMatch(/^failed-events +command +inorder failed groups --url \S+$/m)
+    expect(stdout).toMatch(/^failed-events +command +npx @inorder\/cli failed groups --url \S+$/m)
     expect(stdout).toMatch(/\n\d+ checks: 1 error, \d+ warnings, \d+ notes?\.\n$/)
   })
 
@@ -73,7 +73,7 @@ describe('inorder doctor', () => {
       severity: 'warning',
       what: '1 event failed, and its key continued without it.',
       evidence: { events: 1, topics: ['orders: 1'] },
-      fix: { kind: 'command', lines: ['inorder failed groups'] },
+      fix: { kind: 'command', lines: ['npx @inorder/cli failed groups'] },
     })
     expect(findings.find(({ id }) => id === 'relays')).toMatchObject({ severity: 'ok' })
   })
@@ -126,7 +126,7 @@ export default {
   })
 })
 
-describe('inorder migrate status', () => {
+describe('npx @inorder/cli migrate status', () => {
   test('lists applied and missing steps, and exits with 1 when the schema is behind', async () => {
     const current = await cli('migrate', 'status')
     expect(current).toMatchObject({ code: 0, stderr: '' })
@@ -135,7 +135,7 @@ describe('inorder migrate status', () => {
     const behind = await cli('migrate', 'status')
     expect(behind.code).toBe(1)
     expect(behind.stdout).toMatch(/^0004-statistics +missing$/m)
-    expect(behind.stdout).toContain('The schema is behind this version: inorder migrate up')
+    expect(behind.stdout).toContain('The schema is behind this version: npx @inorder/cli migrate up')
     expect(objects(await cli('migrate', 'status', '--json'))).toMatchObject([
       { state: 'behind', missing: ['0004-statistics'] },
     ])
@@ -156,7 +156,7 @@ describe('inorder migrate status', () => {
   })
 })
 
-test('inorder health returns an exit code for probes', async () => {
+test('npx @inorder/cli health returns an exit code for probes', async () => {
   expect(await cli('health')).toMatchObject({
     code: 1,
     stdout: 'not healthy: the schema is current, relays alive: 0\n',
@@ -175,7 +175,7 @@ test('inorder health returns an exit code for probes', async () => {
   expect(await inorder(['--url', 'postgres://127.0.0.1:1/x', 'health'])).toMatchObject({ code: 3, stdout: '' })
 })
 
-describe('inorder ordering', () => {
+describe('npx @inorder/cli ordering', () => {
   test('shows the mode, and changes it after a confirmation', async () => {
     expect(await cli('ordering', 'show')).toMatchObject({ code: 0, stdout: 'key; no events are pending\n' })
     expect(await cli('ordering', 'set', 'total')).toMatchObject({ code: 2 })
@@ -206,7 +206,7 @@ describe('inorder ordering', () => {
   })
 })
 
-describe('inorder purge', () => {
+describe('npx @inorder/cli purge', () => {
   const old = { status: `'published'`, published_at: `now() - interval '9 days'` }
   const left = async (): Promise<number> =>
     (await fixture.pool.query<{ n: number }>('select count(*)::int n from outbox.events')).rows[0]?.n ?? -1
@@ -222,7 +222,7 @@ describe('inorder purge', () => {
     expect(await cli('purge')).toMatchObject({ code: 2 })
     expect(await left()).toBe(35)
     const [line = ''] = (finding as { fix: { lines: string[] } }).fix.lines
-    const { code, stdout } = await cli(...line.split(' ').slice(1), '--yes')
+    const { code, stdout } = await cli(...line.split(' ').slice(2), '--yes')
     expect(code).toBe(0)
     expect(stdout).toMatch(/^purge: 30 events deleted\. Audit: /)
     expect(await left()).toBe(5)
@@ -264,7 +264,7 @@ describe('inorder purge', () => {
     const ended = await inorder([...args, '--json'], { interruptAt: '"deleted":10' })
     expect(ended).toMatchObject({
       code: 130,
-      stderr: expect.stringMatching(/This does the rest: inorder .* purge /) as string,
+      stderr: expect.stringMatching(/This does the rest: npx @inorder\/cli .* purge /) as string,
     })
     expect(await left()).toBe(20)
     expect(await inorder(args)).toMatchObject({ code: 0 })

@@ -81,18 +81,21 @@ async function outputOf(command: readonly string[]): Promise<GoldenParts> {
 }
 
 // Scripts rely on exit codes and JSON, while texts for people may change. So each has its own file and its own test.
-describe.each(commands.map((command) => [command.join(' '), command] as const))('inorder %s', (name, command) => {
-  const file = `golden/${name.split(' --')[0]?.replace(' ', '-')}`
-  let output: Promise<GoldenParts> | undefined
+describe.each(commands.map((command) => [command.join(' '), command] as const))(
+  'npx @inorder/cli %s',
+  (name, command) => {
+    const file = `golden/${name.split(' --')[0]?.replace(' ', '-')}`
+    let output: Promise<GoldenParts> | undefined
 
-  test('keeps its exit codes and its JSON', async () => {
-    const { exitCodes, json } = await (output ??= outputOf(command))
-    const lines = [...exitCodes, ...json.map((each) => JSON.stringify(each))]
-    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`${file}.json.txt`)
-  })
+    test('keeps its exit codes and its JSON', async () => {
+      const { exitCodes, json } = await (output ??= outputOf(command))
+      const lines = [...exitCodes, ...json.map((each) => JSON.stringify(each))]
+      await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`${file}.json.txt`)
+    })
 
-  test('keeps its wording', async () => {
-    const { wording } = await (output ??= outputOf(command))
-    await expect(wording).toMatchFileSnapshot(`${file}.txt`)
-  })
-})
+    test('keeps its wording', async () => {
+      const { wording } = await (output ??= outputOf(command))
+      await expect(wording).toMatchFileSnapshot(`${file}.txt`)
+    })
+  },
+)

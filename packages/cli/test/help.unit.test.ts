@@ -34,7 +34,7 @@ test.each(['status', 'why', 'requeue', 'verify', 'repair'])(
   'the help of %s begins with two examples that use its own flags',
   async (name) => {
     const [examples = '', rest] = (await inorder([name, '--help'])).stdout.split('Usage:')
-    expect(examples.match(new RegExp(`^ {2}inorder ${name}\\b`, 'gm'))).toHaveLength(2)
+    expect(examples.match(new RegExp(`^ {2}npx @inorder/cli ${name}\\b`, 'gm'))).toHaveLength(2)
     for (const flag of examples.match(/--[a-z-]+/g) ?? []) expect(rest).toContain(flag)
   },
 )

@@ -50,7 +50,7 @@ describe('the command line on an inbox', () => {
   it.each(['status', 'doctor', 'why 99', 'erase --topic orders --key p --dry-run'])(
     'prints commands that work in %s',
     async (line) => {
-      const printed = textOf(await inBilling(line)).match(/(?<=inorder )[a-z][^`\n]*/g) ?? []
+      const printed = textOf(await inBilling(line)).match(/(?<=npx @inorder\/cli )[a-z][^`\n]*/g) ?? []
       expect(printed).not.toEqual([])
       // Some of the commands are actions, which must not change the inbox that all these tests share.
       for (const command of printed) expect(await run(`${command} --dry-run`), command).toMatchObject({ stderr: '' })
@@ -74,7 +74,7 @@ describe('a skipped event', () => {
     const why = await text('why 1')
     expect(why).toMatch(/^skipped: It had no effect, because the consumer ignored its type.*\nskipped, 0 attempts/s)
     expect(await text('events --skipped')).toMatch(/^[^\n]*\n +1 +orders +a +paid +skipped[^\n]*\n$/)
-    await run(`${/^ +inorder (replay .*)/m.exec(why)?.[1] ?? ''} --yes`, own)
+    await run(`${/^ +npx @inorder\/cli (replay .*)/m.exec(why)?.[1] ?? ''} --yes`, own)
     await expect.poll(() => own.effects()).toEqual(['b1', 'a1'])
   })
 })

@@ -14,7 +14,7 @@ it.skipIf(!citusAvailable())(
     expect(unsafe.stdout).toMatch(/citus +not applied.*NOT safe/s)
     expect(unsafe.code).toBe(0)
     const { stdout } = await inorder(['status', '--url', citus.coordinator.url()])
-    expect(stdout).toMatch(/^warning +Citus commits.*inorder migrate up.*inorder doctor/ms)
+    expect(stdout).toMatch(/^warning +Citus commits.*npx @inorder\/cli migrate up.*npx @inorder\/cli doctor/ms)
     await migrate('up')
     expect((await migrate('status')).stdout).toContain('The schema is up to date.')
   },

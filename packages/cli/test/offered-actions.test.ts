@@ -113,7 +113,8 @@ async function stand(schema: string, needsRelay: boolean) {
     const links = pages.join().match(/(?<=(?:href|action)=")action\?[^"]*/g) ?? []
     const { verdict } = await overview({ client, schema })
     const advice = [await operator.why({ id }), ...verdict.problems].map(({ action }) => action).join()
-    const commands = advice.match(/(?<=`)inorder (?:requeue|discard|replay|reschedule|resume|erase)[^`]*/g) ?? []
+    const commands =
+      advice.match(/(?<=`)npx @inorder\/cli (?:requeue|discard|replay|reschedule|resume|erase)[^`]*/g) ?? []
     return [...new Set([...links.map((link) => link.replaceAll(/&(?:amp|#38);/g, '&')), ...commands])]
   }
 
@@ -122,7 +123,7 @@ async function stand(schema: string, needsRelay: boolean) {
       return page(offer, { method: 'POST', headers: { 'sec-fetch-site': 'same-origin' }, body: 'reason=a test' })
     const words = offer.split(' ')
     // The requeue of a group waits for a relay, so it is interrupted once it has requeued its first event.
-    const { stdout, stderr } = await inorder(['--url', fixture.url, ...words.slice(1), '--yes'], {
+    const { stdout, stderr } = await inorder(['--url', fixture.url, ...words.slice(2), '--yes'], {
       interruptAt: 'step 1',
       tty: true,
     })
@@ -133,7 +134,7 @@ async function stand(schema: string, needsRelay: boolean) {
   return { bringAbout, offersFor, perform, actions, tries, page, pool: fixture.pool }
 }
 
-const verbOf = (offer: string): string | undefined => /(?:verb=|^inorder )(\w+)/.exec(offer)?.[1]
+const verbOf = (offer: string): string | undefined => /(?:verb=|^npx @inorder\/cli )(\w+)/.exec(offer)?.[1]
 
 describe.each(['outbox', 'inbox_billing'] as const)('in the schema %s', (schema) => {
   const cases = Object.entries(states).filter(([, { only = schema }]) => only === schema)
@@ -168,7 +169,7 @@ describe.each(['outbox', 'inbox_billing'] as const)('in the schema %s', (schema)
       `select n::text id from generate_series(1, 30) n except ${reported}`,
     )
     expect(await page(`event?id=${rows[0]?.id ?? ''}`)).toContain('verb=discard')
-    expect(await perform(`inorder reschedule --topic orders --at now --schema ${schema}`)).toContain(
+    expect(await perform(`npx @inorder/cli reschedule --topic orders --at now --schema ${schema}`)).toContain(
       '30 events changed',
     )
     await expect.poll(() => tries.length, { timeout: 15_000 }).toBe(60)

@@ -101,7 +101,7 @@ export const proofCases: Readonly<Record<string, Case>> = {
     last: reportDamage,
     code: 1,
     counts: { handled: 1, unknown: 1 },
-    says: /^(?!.*inorder discard).*Keep this report.*--give-up unknown/s,
+    says: /^(?!.*npx @inorder\/cli discard).*Keep this report.*--give-up unknown/s,
   },
   'damage is reported, someone has moved the group since, and a later loss has left a late event': {
     ...oneLost,
@@ -113,7 +113,7 @@ export const proofCases: Readonly<Record<string, Case>> = {
     },
     code: 1,
     counts: { handled: 2, unknown: 1, missing: 1 },
-    says: /^(?!.*inorder discard).*Keep this report.*--give-up unknown/s,
+    says: /^(?!.*npx @inorder\/cli discard).*Keep this report.*--give-up unknown/s,
   },
   'a stopped consumer has a report of damage and unknown events, and its topics are named': {
     ...oneLost,

@@ -163,8 +163,8 @@ describe('relay run --dry-run', () => {
   })
 
   test.each<[string[], string, number, string]>([
-    [['--schema', 'nowhere'], file, 1, 'inorder --schema nowhere migrate up'],
-    [['--schemas', 'outbox,nowhere'], file, 1, 'inorder --schema nowhere migrate up'],
+    [['--schema', 'nowhere'], file, 1, 'npx @inorder/cli --schema nowhere migrate up'],
+    [['--schemas', 'outbox,nowhere'], file, 1, 'npx @inorder/cli --schema nowhere migrate up'],
     [['--schemas', 'out*'], file.replace('group', 'gruop'), 2, 'gruop is not an option'],
   ])('with %j reports what would stop the relay', async (more, config, code, message) => {
     expect(await run([...dryRun, ...more], {}, config)).toMatchObject({

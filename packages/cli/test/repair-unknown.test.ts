@@ -51,7 +51,7 @@ describe('on a queue that has lost an event for which the consumer has no handle
     const ends = await afterLoss()
     await repair(ends, '--yes')
     await ends.replica.drain()
-    const [, pause = ''] = /^ +inorder (pause .*)/m.exec((await ends.verify()).stdout) ?? []
+    const [, pause = ''] = /^ +npx @inorder\/cli (pause .*)/m.exec((await ends.verify()).stdout) ?? []
     expect(pause).toContain('--topic orders')
     await ends.replica.operator({ actor: 'jane' }).pause({ topic: 'orders' }, { reason: 'repair' })
     await expect

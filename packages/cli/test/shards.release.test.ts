@@ -101,7 +101,7 @@ describe('three outboxes and a consumer with two inboxes', () => {
     ['why held', 0, /\n\nbilling\/b: .*: held\. .*\n$/],
     ['why stuck', 0, /\n\noutbox asia: .*: failed\. .*\n$/],
     ['why lost', 0, /\n\nbilling\/b: .*: not-received\. It was published .*\n$/],
-    ['why lost --consumer billing/b', 0, /`inorder verify --consumer billing\/a --consumer billing\/b`/],
+    ['why lost --consumer billing/b', 0, /`npx @inorder\/cli verify --consumer billing\/a --consumer billing\/b`/],
     ['why old', 0, /\n\nbilling\/b: .*may have been handled.*\n$/],
     [
       'why moved',
@@ -229,7 +229,7 @@ describe.each(['settings', 'flags'])('with shards from %s, a printed command rea
     const [flags, variables] =
       source === 'flags' ? [`${twoOutboxes} --outbox asia="$ASIA" ${inboxFlags}`, addresses] : ['', env]
     const { text } = await run(`${line} ${flags}`, variables)
-    const commands = (text.match(/(?<=inorder )[a-z][^`\n]*/g) ?? []).filter((each) => printed.test(each))
+    const commands = (text.match(/(?<=npx @inorder\/cli )[a-z][^`\n]*/g) ?? []).filter((each) => printed.test(each))
     const ended = await run(`${commands.at(-1) ?? expect.fail(text)} --dry-run`, variables)
     expect(ended.text).toMatch(expected)
   })

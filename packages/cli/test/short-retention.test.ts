@@ -60,7 +60,7 @@ describe.each([
     await shop.insert(1, { ...failed, created_at: ago(age) })
     for (const text of [(await shop.cli('why', '1')).stdout, await page(shop, 'event?id=1')]) {
       expect(text).toContain('not known whether that keeps the order')
-      expect(text).not.toMatch(/That keeps the order|follow in sequence|inorder requeue/)
+      expect(text).not.toMatch(/That keeps the order|follow in sequence|npx @inorder\/cli requeue/)
     }
   })
 })

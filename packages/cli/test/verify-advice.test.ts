@@ -9,7 +9,7 @@ import { type Ended, inorder, objects } from './terminal.ts'
 import { reportDamage } from './verify-cases.ts'
 
 const commandsOf = ({ stdout }: Ended): string[][] =>
-  [...stdout.matchAll(/^ +inorder (.*)$/gm)].map(([, line = '']) => line.split(' '))
+  [...stdout.matchAll(/^ +npx @inorder\/cli (.*)$/gm)].map(([, line = '']) => line.split(' '))
 const why = async ({ shop, billing }: Ends, key: string): Promise<string> =>
   (await shop.cli('why', key, '--consumer', `billing=${billing.url}`)).stdout
 const inInbox = ({ billing }: Ends, ...words: string[]): Promise<Ended> =>
@@ -24,7 +24,7 @@ describe('the advice of verify', () => {
     await ends.send('p0 p1')
     await ends.deliver(delivered)
     const [report, answer] = [await ends.verify(), await why(ends, 'p')]
-    expect(answer).toContain('applies both in order, run `inorder verify ')
+    expect(answer).toContain('applies both in order, run `npx @inorder/cli verify ')
     expect(report.stdout + answer).not.toContain('discard')
     await ends.replica.stop()
     for (const words of commandsOf(report)) await inorder([...words, '--yes'])
@@ -50,7 +50,7 @@ describe('the advice of verify', () => {
     await reportDamage(ends)
     const { code, stdout } = await ends.verify(...flags)
     expect(code).toBe(1)
-    expect(stdout).not.toContain('inorder discard')
+    expect(stdout).not.toContain('npx @inorder/cli discard')
     expect(stdout).toMatch(/\b1 handled.*Keep this report until you have verified every outbox/s)
   })
 
@@ -90,7 +90,7 @@ describe('the advice of verify', () => {
     }
     const verify = async (...flags: string[]) => (await inorder(['verify', '--grace', '0', ...flags], { env })).stdout
     expect(await verify()).toContain('discard it too')
-    expect(await verify('--outbox', 's1')).toMatch(/^(?!.*discard it too).*inorder requeue/s)
+    expect(await verify('--outbox', 's1')).toMatch(/^(?!.*discard it too).*npx @inorder\/cli requeue/s)
   })
 
   it('keeps the filters and hides the password', async () => {
@@ -131,7 +131,7 @@ describe('the advice of verify', () => {
       await expect
         .poll(async () => (await inInbox(ends, ...words)).stdout)
         .toMatch(
-          /healthy:? +All received events are handled\. To check that no event is missing, run `inorder verify --consumer billing/,
+          /healthy:? +All received events are handled\. To check that no event is missing, run `npx @inorder\/cli verify --consumer billing/,
         )
   })
 

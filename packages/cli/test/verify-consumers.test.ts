@@ -87,14 +87,14 @@ describe('verify with a consumer', () => {
     await deliver('a2')
     const { stdout } = await verify()
     expect(stdout).toMatch(
-      /\nbilling: NOT verified: 3 events .*: 1 handled, 2 missing\n.*\n {2}inorder repair --consumer /,
+      /\nbilling: NOT verified: 3 events .*: 1 handled, 2 missing\n.*\n {2}npx @inorder\/cli repair --consumer /,
     )
-    const repaired = await obey(stdout, /inorder (repair .*)/)
+    const repaired = await obey(stdout, /npx @inorder\/cli (repair .*)/)
     expect(await billing.effects()).toEqual(['a2', 'b1'])
-    expect(repaired).toMatch(/`inorder repair --give-up late .*`\.\n$/)
+    expect(repaired).toMatch(/`npx @inorder\/cli repair --give-up late .*`\.\n$/)
     const onlyLate = (await verify()).stdout
-    expect(onlyLate).not.toContain('  inorder repair')
-    await obey(onlyLate, /`inorder (repair .*)`/)
+    expect(onlyLate).not.toContain('  npx @inorder/cli repair')
+    await obey(onlyLate, /`npx @inorder\/cli (repair .*)`/)
     expect(await verify()).toMatchObject({
       code: 0,
       stdout: expect.stringMatching(

@@ -95,7 +95,7 @@ it.skipIf(!available('redis', { own: true }))(
 
     const { stdout: advice } = await cli('verify --grace 0')
     writeRoute(/Write the file (\S+)/.exec(advice)?.[1] ?? '', String(regionOf))
-    const repaired = await cli(`${/^ +inorder (.*)$/m.exec(advice)?.[1] ?? ''} --yes`)
+    const repaired = await cli(`${/^ +npx @inorder\/cli (.*)$/m.exec(advice)?.[1] ?? ''} --yes`)
     expect(repaired.stdout).toContain('7 events copied to billing, and 7 held events requeued')
     await expect.poll(effects, waiting).toBe(90)
     for (const region of regions) {
@@ -103,7 +103,9 @@ it.skipIf(!available('redis', { own: true }))(
       const byKey = (await billing[region].effects()).sort((a, b) => parseInt(a) - parseInt(b))
       expect(byKey).toEqual(own.flatMap((key) => [`${key}.1`, `${key}.2`, `${key}.3`]))
     }
-    for (const [, dismissal = ''] of (await cli('verify --grace 0')).stdout.matchAll(/inorder (discard [^`\n]*)/g))
+    for (const [, dismissal = ''] of (await cli('verify --grace 0')).stdout.matchAll(
+      /npx @inorder\/cli (discard [^`\n]*)/g,
+    ))
       expect((await cli(`${dismissal} --yes`)).code).toBe(0)
     expect((await cli('verify --grace 0')).stdout).toMatch(/billing: verified: 90 events .* 90 handled\n$/)
   },

@@ -235,7 +235,7 @@ it.each<[string, string, (ends: Delivered) => unknown, string?]>([
 it('prints the pauses with which several stopped inboxes can be started before a repair', async () => {
   const { cli, replicas, billing, writeRoute } = await delivered('a1', 'b1', 'a1 b1 a2 b2')
   for (const replica of replicas) await replica.stop()
-  const pauses = [...(await cli('verify --grace 0')).stdout.matchAll(/^ +inorder (pause .*)/gm)]
+  const pauses = [...(await cli('verify --grace 0')).stdout.matchAll(/^ +npx @inorder\/cli (pause .*)/gm)]
   expect(pauses).toHaveLength(2)
   for (const [, pause = ''] of pauses) expect((await cli(`${pause} --yes`)).code).toBe(0)
   for (const inbox of Object.values(billing)) {
@@ -265,7 +265,9 @@ it('does not take the copies of an earlier repair for a sign that an inbox has c
 
 it('advises nothing that would double the events of a key that has moved between inboxes', async () => {
   const { cli, replicas } = await delivered('a1', 'b1 b3', 'a1 b1 b2 b3')
-  expect.soft((await cli('why b')).stdout).toMatch(/^(?!.*replay).*an inbox that you have not named.*inorder verify /s)
+  expect
+    .soft((await cli('why b')).stdout)
+    .toMatch(/^(?!.*replay).*an inbox that you have not named.*npx @inorder\/cli verify /s)
   expect.soft((await cli('verify --grace 0 --outbox s1')).stdout).not.toContain('replay')
   await replicas[0]?.stop()
   const { stdout } = await cli('verify --grace 0')

@@ -25,7 +25,7 @@ it.each([
   const ends = await running()
   await ends.replica.stop()
   await ends.send('b1', columns)
-  expect((await stepOf(ends)).match(/(?<=^ {2}inorder pause --topic )\w+/gm)).toEqual(topics)
+  expect((await stepOf(ends)).match(/(?<=^ {2}npx @inorder\/cli pause --topic )\w+/gm)).toEqual(topics)
 })
 
 it('verify advises no repair and no resume during a young pause, or while no replica runs', async () => {
@@ -40,7 +40,7 @@ it('verify waits while events from before the pause arrive, but not for delayed 
   const ends = await running()
   await ends.send('a2')
   await pause(ends)
-  await expect.poll(() => stepOf(ends)).toContain('inorder repair')
+  await expect.poll(() => stepOf(ends)).toContain('npx @inorder/cli repair')
   await ends.deliver('a2')
   // The arrival must still count as recent on a slow machine.
   await ends.billing.pool.query(
@@ -49,7 +49,7 @@ it('verify waits while events from before the pause arrive, but not for delayed 
   expect(await stepOf(ends)).toContain('may still be reading its backlog')
   await ends.shop.pool.query(`update outbox.events set ready_at = now(), published_at = now() where payload = 'a2'`)
   expect((await ends.verify()).stdout).toMatch(
-    /1 unhandled: paused in the inbox\.\n.*expired.*discarded.*inorder resume/s,
+    /1 unhandled: paused in the inbox\.\n.*expired.*discarded.*npx @inorder\/cli resume/s,
   )
 })
 
@@ -67,7 +67,7 @@ it('verify repairs under a pause with another reason, and leaves that pause to t
   const ends = await bothEnds()
   await ends.send('a1')
   await pause(ends, 'orders', 'restore')
-  await expect.poll(() => stepOf(ends, '--topic', 'orders')).toContain('inorder repair')
+  await expect.poll(() => stepOf(ends, '--topic', 'orders')).toContain('npx @inorder/cli repair')
   await inInbox(ends, 'repair --topic orders --yes')
   expect(await stepOf(ends)).toBe('')
 })
@@ -78,7 +78,7 @@ it('the other commands send the operator to verify during a pause for a repair',
   await ends.send('a2')
   await ends.deliver('a2')
   for (const line of ['status', 'why a', 'doctor'])
-    expect((await inInbox(ends, line)).stdout).toMatch(/^(?!.*inorder resume).*inorder verify/s)
+    expect((await inInbox(ends, line)).stdout).toMatch(/^(?!.*npx @inorder\/cli resume).*npx @inorder\/cli verify/s)
 })
 
 it('verify asks about a late event that a held event lacks, because a repair in order would do nothing', async () => {
@@ -91,7 +91,7 @@ it('verify asks about a late event that a held event lacks, because a repair in 
 it('verify dismisses a report of damage if its list of topics is complete', async () => {
   const ends = await running()
   await reportDamage(ends)
-  expect(await stepOf(ends, '--topic', 'orders')).toContain('\n  inorder discard --type inorder.damage')
+  expect(await stepOf(ends, '--topic', 'orders')).toContain('\n  npx @inorder/cli discard --type inorder.damage')
   await ends.send('b1', { topic: `'carts'` })
   await ends.deliver('b1')
   expect(await stepOf(ends, '--topic', 'orders')).not.toContain('discard')

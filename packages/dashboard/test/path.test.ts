@@ -42,7 +42,7 @@ describe('a dashboard with consumers', () => {
       /^\s*Critical ·.*billing: Event #3 of the key p failed.*Outbox: No event.*OutboxUnknown.*Broker.*billingCritical/s,
     ],
     ['search?q=a', /All events of a were handled by billing.*#1 published.*#2 handled.*received/s],
-    ['key?topic=orders&key=p', /billing: an event of p: held.*no such customer.*inorder requeue /s],
+    ['key?topic=orders&key=p', /billing: an event of p: held.*no such customer.*npx @inorder\/cli requeue /s],
     ['search?q=%3Clost%3E', /lost&.*: not received.*Open event #4.*no row/s],
     ['search?q=2', /of 2: not received.*row #2/s],
     ['key?topic=orders&key=nothing', 'No event of nothing was found'],

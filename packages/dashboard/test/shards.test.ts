@@ -137,13 +137,18 @@ describe('a dashboard of three outboxes and a consumer with two inboxes', () => 
   it.each([
     ['~outbox~asia/now', ' --outbox asia'],
     ['~outbox~asia/event?id=1', ' --outbox asia'],
-    ['~inbox_billing~west/event?id=9', 'inorder status --consumer billing/west'],
+    ['~inbox_billing~west/event?id=9', 'npx @inorder/cli status --consumer billing/west'],
   ])('names the shard in the command of %s', async (path, command) => {
     expect(await ask(path)).toContain(command)
   })
 
   it.each([
-    ['now', ['eu', 'us'], ['east'], /^\s*Healthy.*inorder verify --outbox eu --outbox us --consumer billing\/east/s],
+    [
+      'now',
+      ['eu', 'us'],
+      ['east'],
+      /^\s*Healthy.*npx @inorder\/cli verify --outbox eu --outbox us --consumer billing\/east/s,
+    ],
     ['now', ['eu', 'us'], [], /^\s*Healthy/],
     ['now', [], ['east', 'west'], /billing\/west: .*no such customer/s],
     ['search?q=p', ['eu', 'us'], [], 'All events of p were published.'],

@@ -18,7 +18,7 @@ export async function followAdvice(shop: ShopFixture, consumer: ConsumerFixture)
   async function run(command: string, ...more: string[]): Promise<{ code: number; text: string }> {
     const env = { DATABASE_URL: shop.url, INORDER_CONSUMERS: `${name}=${url}` }
     const { code, stdout, stderr } = await inorder([...command.split(' '), ...more], { env })
-    transcript += `\n$ inorder ${command}\n${stdout}${code > 1 ? stderr : ''}`
+    transcript += `\n$ npx @inorder/cli ${command}\n${stdout}${code > 1 ? stderr : ''}`
     return { code, text: stdout }
   }
 
@@ -40,6 +40,6 @@ export async function followAdvice(shop: ShopFixture, consumer: ConsumerFixture)
 function firstAdvice(text: string, name: string): string | undefined {
   if (/waits for a backfill|Later events of their keys are held[^]*? run a backfill/.test(text))
     return `backfill --consumer ${name} --topic orders`
-  const [, command] = /^ +inorder ((?:repair|replay|requeue|discard) .*)/m.exec(text) ?? []
+  const [, command] = /^ +npx @inorder\/cli ((?:repair|replay|requeue|discard) .*)/m.exec(text) ?? []
   return command
 }

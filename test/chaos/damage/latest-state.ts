@@ -112,7 +112,7 @@ class Operator {
     const report = objects(await this.#run(`${verify} --json`))[0] as unknown as DeliveryReport
     expect([report.counts.missing, report.overtaken]).toEqual([lost.length, late.length])
     const { code, stdout } = await this.#run(verify)
-    const command = /^ +inorder (.*)$/m.exec(stdout)?.[1]
+    const command = /^ +npx @inorder\/cli (.*)$/m.exec(stdout)?.[1]
     expect([code, command !== undefined], stdout).toEqual([Number(lost.length > 0), inOrder.length > 0])
     // A repair that nobody has advised must not copy anything either.
     const repair = await this.#run(`${command ?? 'repair --consumer billing'} --yes --trust-inboxes`)
@@ -127,7 +127,7 @@ class Operator {
     })
 
     billing.unwanted.push(...late)
-    const giveUp = /`inorder (repair --give-up .*)`/.exec(repair.stdout)?.[1]
+    const giveUp = /`npx @inorder\/cli (repair --give-up .*)`/.exec(repair.stdout)?.[1]
     if (giveUp !== undefined) expect((await this.#run(`${giveUp} --yes`)).code).toBe(0)
     if ((report.counts.unknown ?? 0) > 0)
       expect(await this.#run('repair --give-up unknown --consumer billing --yes')).toMatchObject({ code: 0 })

@@ -30,7 +30,8 @@ export async function runJoins({ broker, seed, standstillMs }: BackfillPlan, pro
     await delay(afterMs, 0, { signal })
     say(kind === 'outbox is purged' ? `${kind}: ${name}` : `${kind}: ${name}, ${topic}`)
     if (kind === 'consumer joins without the past') await system.forgetPast(topic)
-    if (kind === 'outbox is purged') await operator.run(`inorder purge --outbox ${name} --retain-days 0 --force --yes`)
+    if (kind === 'outbox is purged')
+      await operator.run(`npx @inorder/cli purge --outbox ${name} --retain-days 0 --force --yes`)
     else await (isOfConsumer(step) ? system.read(step) : system.write(step))
     taken.push(step)
   }

@@ -16,7 +16,8 @@ export interface OperatorParts {
 }
 
 /** Finds the command between backticks. The sentences around it may change. */
-export const backfillIn = (advice: string): string | undefined => /`(inorder backfill [^`]+)`/.exec(advice)?.[1]
+export const backfillIn = (advice: string): string | undefined =>
+  /`(npx @inorder\/cli backfill [^`]+)`/.exec(advice)?.[1]
 export const topicOf = (command: string): string => /--topic (\S+)/.exec(command)?.[1] ?? ''
 
 const listOf = (members: readonly Member[]): string =>
@@ -51,7 +52,7 @@ export class Operator {
 
   /** Resolves with the backfill commands that `status` prints. */
   async readStatus(): Promise<string[]> {
-    const { path } = lastJson(await this.run('inorder status --json')) as {
+    const { path } = lastJson(await this.run('npx @inorder/cli status --json')) as {
       path: { problems: { consumer: string; action: string }[] }
     }
     return path.problems.flatMap(({ consumer, action }) => {
@@ -111,7 +112,7 @@ export class Operator {
     const topic = topicOf(command)
     const line = command.replace('YOUR_QUERY', '"$QUERY"').replace('YOUR_STATEMENT', '"$RESET"')
     return startGuarded(
-      ['sh', '-c', line.replace(/^inorder/, () => 'exec "$0" "$1"'), process.execPath, fileURLToPath(cli)],
+      ['sh', '-c', line.replace(/^npx @inorder\/cli/, () => 'exec "$0" "$1"'), process.execPath, fileURLToPath(cli)],
       {
         INORDER_OUTBOXES: listOf(producers),
         INORDER_CONSUMERS: listOf(consumers),
@@ -126,7 +127,7 @@ export class Operator {
 
 /** A refusal prints either a whole command with a placeholder, or flags to add. */
 function nextCommand(refused: string, refusal: string): string {
-  const whole = /^ +(inorder backfill .+)$/m.exec(refusal)?.[1]
+  const whole = /^ +(npx @inorder\/cli backfill .+)$/m.exec(refusal)?.[1]
   const flags = refusal.match(/--replaces [\w@-]+/g)
   if (whole !== undefined) return whole
   if (flags !== null) return [refused.replaceAll(/ --replaces \S+/g, ''), ...flags].join(' ')

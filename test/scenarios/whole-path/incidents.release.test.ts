@@ -113,7 +113,7 @@ describe.skipIf(!available('redis', { own: true })).each(incidents.map((each) =>
       path = await openPath(disposal, incident.options)
       cure = await incident.cause(path)
       eventIds = await path.order(key)
-      await eventually(async () => expect((await path.paste('inorder status')).stdout).toMatch(headline))
+      await eventually(async () => expect((await path.paste('npx @inorder/cli status')).stdout).toMatch(headline))
     })
     afterAll(() => disposal.disposeAsync())
 
@@ -123,8 +123,8 @@ describe.skipIf(!available('redis', { own: true })).each(incidents.map((each) =>
       await eventually(async () => expectAgreement(await askEverything(path, key, eventIds), incident))
       await eventually(async () => expectMetrics(await path.metrics.text(), incident))
       const probes = [
-        await path.paste('inorder health --strict'),
-        await path.paste('inorder health --strict --consumer billing'),
+        await path.paste('npx @inorder/cli health --strict'),
+        await path.paste('npx @inorder/cli health --strict --consumer billing'),
       ]
       expect(probes.some(({ code }) => code !== 0)).toBe(level === 'critical')
     })
@@ -135,7 +135,7 @@ describe.skipIf(!available('redis', { own: true })).each(incidents.map((each) =>
       if (level === 'well') expect(current.filter(isAction)).toEqual([])
       const hints = new Set([...current, ...logs.hints])
       // This command needs a configured broker, and runs until it is stopped.
-      hints.delete('inorder relay run')
+      hints.delete('npx @inorder/cli relay run')
       for (const hint of hints) {
         const ended = await path.paste(isAction(hint) ? `${hint} --dry-run` : hint)
         const seen = `${hint}\n${ended.stdout}${ended.stderr}`
@@ -145,7 +145,7 @@ describe.skipIf(!available('redis', { own: true })).each(incidents.map((each) =>
         expect(isAction(hint) ? [0] : [0, 1], seen).toContain(ended.code)
         expect(ended.stdout, seen).not.toBe('')
         if (isAction(hint)) expect(ended.stdout, seen).toMatch(previews[nameOf(hint)] ?? '')
-        if (hint.startsWith('inorder why '))
+        if (hint.startsWith('npx @inorder/cli why '))
           expect(ended.stdout, seen).toMatch(action === 'discard' ? /could not read this message/ : why)
       }
     })
@@ -157,7 +157,7 @@ describe.skipIf(!available('redis', { own: true })).each(incidents.map((each) =>
       for (const hint of actions) expect(await path.paste(`${hint} --yes`)).toMatchObject({ code: 0 })
       await eventually(async () => {
         expect(await path.effectsOf(key)).toEqual(['order.paid', 'order.shipped'])
-        expect((await path.paste('inorder status')).stdout).toMatch(/^healthy /m)
+        expect((await path.paste('npx @inorder/cli status')).stdout).toMatch(/^healthy /m)
       })
     })
   },

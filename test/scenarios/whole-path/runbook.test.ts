@@ -60,7 +60,7 @@ const printedIncidents: readonly PrintedIncident[] = [
       const stranger = new Redis(redis.url)
       await stranger.xtrim('orders', 'MAXLEN', 0).finally(() => stranger.disconnect())
       await consumer.start()
-      return () => path.paste('inorder repair --consumer billing --yes')
+      return () => path.paste('npx @inorder/cli repair --consumer billing --yes')
     },
   },
 ]
@@ -77,7 +77,7 @@ test.skipIf(!available('redis', { own: true })).each(printedIncidents)(
     expect(steps).not.toEqual([])
     for (const { commands, output = 'a missing block' } of steps) {
       const run = async (): Promise<void> => {
-        const { stdout, stderr } = await path.paste(commands.replace('npx @inorder/cli', 'inorder --yes'))
+        const { stdout, stderr } = await path.paste(commands.replace('npx @inorder/cli', 'npx @inorder/cli --yes'))
         expect(stderr + stdout).toMatch(shownOutput(output))
       }
       await (commands.includes('requeue') ? run() : eventually(run))

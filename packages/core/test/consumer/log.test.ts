@@ -57,7 +57,7 @@ describe('the error of a handler', () => {
         'error Consumer billing: event 1 (orders/a) failed after 3 attempts and blocks its key',
       ].map((what) => [
         `${what}: TypeError: Cannot read properties of undefined (reading 'address')`,
-        `See: inorder why ${sent.eventId} --consumer billing`,
+        `See: npx @inorder/cli why ${sent.eventId} --consumer billing`,
       ]),
     )
   })

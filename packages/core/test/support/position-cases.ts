@@ -68,7 +68,8 @@ async function inboxOf(source: BrokerSource, group: string, expect: ExpectStatic
     said: (text: string) => fixture.signals.some((each) => each.kind === 'notice' && each.what.includes(text)),
     asksToVerify: () =>
       fixture.signals.some(
-        (each) => each.kind === 'notice' && each.what.includes('cannot tell') && each.fix.includes('inorder verify'),
+        (each) =>
+          each.kind === 'notice' && each.what.includes('cannot tell') && each.fix.includes('npx @inorder/cli verify'),
       ),
     async critical() {
       const { verdict } = await overview({ client: fromPg(pool), schema: 'inbox_billing' })
@@ -248,7 +249,9 @@ const cases: Cases = {
     await inbox.runTo('a1 a3')
     await source.send('a4')
     await inbox.runTo('a1 a3 a4')
-    const warnings = inbox.signals.filter((each) => each.kind === 'notice' && each.fix.includes('inorder verify'))
+    const warnings = inbox.signals.filter(
+      (each) => each.kind === 'notice' && each.fix.includes('npx @inorder/cli verify'),
+    )
     expect(warnings).toMatchObject([{ what: expect.stringContaining('has moved the group') as string }])
     const isRecorded = "select began = 'position' and began_at > read_from from inbox_billing.sources"
     expect(await inbox.column(isRecorded)).toEqual([true])

@@ -93,7 +93,7 @@ test('an uncertain position follows the group with a notice, and is certain afte
   const { read } = await connect(fixture, oldest)
   await fixture.pool.query('update inbox_billing.positions set is_certain = false')
   expect(await read(5n, 6n, [message('a1')])).toEqual([])
-  expect(fixes(fixture)).toContainEqual(expect.stringContaining('inorder verify'))
+  expect(fixes(fixture)).toContainEqual(expect.stringContaining('npx @inorder/cli verify'))
   expect(await read(8n, 9n, [message('a2')])).toHaveLength(1)
 })
 
@@ -162,5 +162,5 @@ test('a partition that the group has read and a restored inbox does not know is 
   await fixture.pool.query(`update inbox_billing.positions set part = 'older';
     update inbox_billing.sources set read_from = now() - interval '1 day'`)
   await read(5n, 6n, [message('a1')])
-  expect(fixes(fixture)).toContainEqual(expect.stringContaining('inorder verify'))
+  expect(fixes(fixture)).toContainEqual(expect.stringContaining('npx @inorder/cli verify'))
 })

@@ -208,7 +208,7 @@ describe('the version of the schema', () => {
     expect(findings.map(({ id }) => id)).toEqual(['schema', 'pooler'])
     expect(findings[0]).toMatchObject({
       severity: 'error',
-      fix: { kind: 'command', lines: ['inorder migrate up --schema elsewhere'] },
+      fix: { kind: 'command', lines: ['npx @inorder/cli migrate up --schema elsewhere'] },
     })
     expect(await readMigrationStatus({ client, schema: 'elsewhere' })).toMatchObject({ state: 'missing', applied: [] })
   })

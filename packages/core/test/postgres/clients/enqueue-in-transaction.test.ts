@@ -102,7 +102,9 @@ describe('enqueue is refused', () => {
     const other = createOutbox({ client: fromPg(app.pool), schema })
     await expect(other.transaction(app.pool, (tx) => other.enqueue(tx, event))).rejects.toMatchObject({
       code,
-      message: expect.stringMatching(`outbox.migrate.*inorder migrate sql --missing --schema ${schema}`) as string,
+      message: expect.stringMatching(
+        `outbox.migrate.*npx @inorder/cli migrate sql --missing --schema ${schema}`,
+      ) as string,
       cause: expect.objectContaining({ code: expect.stringMatching(/^(42P01|3F000|42703)$/) as string }) as unknown,
     })
     await other.close()
