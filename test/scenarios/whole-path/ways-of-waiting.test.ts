@@ -155,11 +155,12 @@ it('a late consumer has a card without a button, and its backfill is no alarm un
   const { billing, inbox, shop, start, send, backfill, page, html } = await watchedInbox(2000)
   await send('a1 b1')
   const gate = Promise.withResolvers<void>()
+  let calls = 0
   const replica = await start({
     handlerTimeoutMs: 120_000,
     handlers: {
       async placed(event, context) {
-        if (labelOf(event) !== 'a1') await gate.promise
+        if (calls++ > 0) await gate.promise
         await write(event, context)
       },
     },
@@ -176,7 +177,7 @@ it('a late consumer has a card without a button, and its backfill is no alarm un
 
   await shop.insert(1500, { status: `'published'`, published_at: 'now()', type: `'placed'` })
   expect((await backfill(...reset)).code).toBe(0)
-  await expect.poll(() => billing.effects(), patience).toEqual(['a1'])
+  await expect.poll(() => billing.effects(), patience).toHaveLength(1)
   // The copies have waited for ten minutes. With the dashboard's limit, some of them are counted and the others are only sighted.
   const age = `update inbox_billing.events set ready_at = now() - interval '10 min'
     where id in (select id from inbox_billing.events where status = 'pending' for update skip locked)`

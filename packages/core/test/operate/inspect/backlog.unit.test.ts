@@ -8,6 +8,7 @@ const vitals: OutboxVitals = {
   heldRows: { rows: 1, estimate: 999 },
   held: { rows: 1, lanes: 1, estimate: 999 },
   retried: { rows: 1, lanes: 1, estimate: 999 },
+  uncounted: 0,
   heldLanes: 1,
   oldestStopSeconds: null,
   inFlight: 2,
