@@ -14,15 +14,15 @@ export interface InorderConfig {
   readonly url?: string
   /** Schema of the outbox. Default `outbox`. */
   readonly schema?: string
-  /** The relay of `npx @inorder/cli relay run`. Only that command and `doctor` call a function, so no other needs the broker. */
+  /** The relay of the command `relay run`. Only that command and `doctor` call a function, so no other needs the broker. */
   readonly relay?: Omit<RelayOptions, 'publisher'> & { readonly publisher: Made<Publisher> }
-  /** Where `npx @inorder/cli relay run` answers `/livez`, `/readyz` and `/metrics`. Default: nowhere. */
+  /** Where the command `relay run` answers `/livez`, `/readyz` and `/metrics`. Default: nowhere. */
   readonly http?: HttpAddress
   /** The outboxes that commands read, if you have several: `eu=URL` for a shard, or `acme:SCHEMA` for a tenant's schema. */
   readonly outboxes?: readonly string[]
   /** The consumers that commands read next to the outbox: `billing=URL`, or `billing` for one in the same database. */
   readonly consumers?: readonly string[]
-  /** The destinations that `npx @inorder/cli verify` reads: one reader, or one for each broker. */
+  /** The destinations that the command `verify` reads: one reader, or one for each broker. */
   readonly reader?: Made<DestinationReader | readonly DestinationReader[]>
 }
 

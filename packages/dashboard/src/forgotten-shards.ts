@@ -10,7 +10,7 @@ const notChecked = 'It could not be checked whether the consumers have events of
 
 /**
  * Returns a note for each inbox whose newest events come from none of the listed outboxes. Many consumers also read the events
- * of other teams, so this is checked only if there are several outboxes, as in `npx @inorder/cli status`.
+ * of other teams, so this is checked only if there are several outboxes, as in the command `status`.
  */
 export async function forgottenShards(readings: readonly PlaceReading<unknown>[]): Promise<string[]> {
   const path = watchedPathOf(readings.map(({ place }) => place))

@@ -50,7 +50,7 @@ export interface PublisherOptions<Config> {
   readonly partitions?: number
   /**
    * The Kafka topics that the publisher's health check inspects even before an event was published to them. List them so
-   * that `npx @inorder/cli doctor` finds a mistake before the first event does. Default: none.
+   * that the command `doctor` finds a mistake before the first event does. Default: none.
    */
   readonly topics?: readonly string[]
   /**

@@ -63,7 +63,7 @@ export interface RabbitMqPublisherOptions {
   readonly oneQueue?: boolean
   /**
    * The exchanges that the publisher's health check inspects even before an event was published to them. List them so that
-   * `npx @inorder/cli doctor` finds a mistake before the first event does. Default: `exchange`, or none if `exchange` is a function.
+   * the command `doctor` finds a mistake before the first event does. Default: `exchange`, or none if `exchange` is a function.
    */
   readonly exchanges?: readonly string[]
   /**

@@ -38,7 +38,7 @@ export interface RedisStreamsReceiverOptions {
    * If true, the receiver removes the entries that all consumer groups of the stream have acknowledged, about every 5
    * seconds. Turn it on to keep streams from growing without a limit. A group that you add later, or a client that reads
    * without a group, misses the removed entries. A consumer whose database you restore from a backup cannot read them again
-   * either, so it reports damage and needs `npx @inorder/cli repair`. Default: `false`.
+   * either, so it reports damage and needs the command `repair`. Default: `false`.
    */
   readonly trimRead?: boolean
   /**

@@ -20,7 +20,7 @@ export interface Metrics extends Telemetry {
 }
 
 /**
- * The metrics of `npx @inorder/cli relay run`, for a route of your own server. Create it before relays and consumers start.
+ * The metrics of the command `relay run`, for a route of your own server. Create it before relays and consumers start.
  *
  * @throws OutboxError OPTIONS_INVALID
  */

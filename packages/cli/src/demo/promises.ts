@@ -18,7 +18,7 @@ export interface Evidence {
   readonly states: readonly EventState[]
   /** The event id of each row in the consumer's table, oldest first. */
   readonly effects: readonly string[]
-  /** The broker compared with the outbox, as by `npx @inorder/cli verify`. */
+  /** The broker compared with the outbox, as by the command `verify`. */
   readonly verified: VerifyReport
   readonly departures: readonly Departure[]
   /** An event whose transaction stayed open while `others` were published. */

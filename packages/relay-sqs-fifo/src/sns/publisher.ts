@@ -36,7 +36,7 @@ export interface SnsFifoPublisherOptions
   readonly topic: string | ((event: OutboxEvent) => string)
   /**
    * The SNS topics that the publisher's health check inspects even before an event was published to them. List them so that
-   * `npx @inorder/cli doctor` finds a mistake before the first event does. Default: `topic`, or none if `topic` is a function.
+   * the command `doctor` finds a mistake before the first event does. Default: `topic`, or none if `topic` is a function.
    */
   readonly topics?: readonly string[]
   /** The name of the publisher in logs. Default: `'sns-fifo'`. */

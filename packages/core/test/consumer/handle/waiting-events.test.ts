@@ -76,8 +76,8 @@ describe('an event without a handler', () => {
     await replica.store(typed({ a1: 'refunded', b1: 'charged' }))
     const operator = replica.operator({ actor: 'jane' })
     const answers = () => Promise.all(['1', '2'].map(async (id) => (await operator.why({ id })).sentence))
-    const both = expect.stringContaining('no handler for events of type charged, type refunded.') as string
-    await expect.poll(answers).toEqual([both, both])
+    const naming = (type: string): unknown => expect.stringContaining(`no handler for events of type ${type}.`)
+    await expect.poll(answers).toEqual([naming('refunded'), naming('charged')])
   })
 
   it('is recognised by the same rule in SQL', async () => {
