@@ -98,7 +98,7 @@ button,.button{cursor:pointer;text-decoration:none;display:inline-block;font-wei
 .filters{display:flex;flex-wrap:wrap;align-items:end;gap:.6rem}.filters:not(:last-child){border-bottom:1px solid var(--line)}
 .filters label{display:grid;flex:1 1 8rem;color:var(--dim);font-size:.8rem}.filters input{font-size:.95rem;min-width:0;width:100%}
 
-@media(min-width:60rem){td[data-title=type],td[data-title=key],td[data-title=topics]{min-width:10rem}}
+@media(min-width:60rem){td[data-title=type],td[data-title=key],td[data-title=topics]{min-width:10rem}td[data-title="latest error"]{min-width:22rem}}
 @media(max-width:60rem){.tiles{grid-template-columns:repeat(3,minmax(0,1fr));gap:.5rem}th,td{padding-inline:.6rem}}
 @media(max-width:42rem){
 .top>div,.tabs>div,main{padding-inline:.75rem}.top form{max-width:none}.place{flex:1 1 10rem;font-size:.85rem;padding-inline:.5rem}.tabs nav{flex:1 1 100%;justify-content:space-between;column-gap:.5rem;font-size:.88rem}

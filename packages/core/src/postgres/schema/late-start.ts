@@ -57,7 +57,7 @@ export const waysOn = (topic: string, consumer: string | undefined): WayOn[] => 
   {
     lead: 'Only if you know that the consumer has missed nothing, deploy it with this option instead',
     code: "startAt: 'oldest'",
-    note: "Remove the option afterwards. It has missed nothing if it continues the queue or group of a program that has applied the past, if the type of the topic's first event is not routed to it, or if an earlier test has published that event.",
+    note: "Remove the option afterwards. It has missed nothing if it continues the queue or group of a program that has applied the past. The same holds if it lacks the topic's first event only because that event's type is not routed to it, or because an earlier test has published that event.",
   },
   {
     lead: 'If it needs no past, as a mailer does not, deploy it with this option',

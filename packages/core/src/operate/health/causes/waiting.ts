@@ -23,6 +23,9 @@ export function waiting(facts: VerdictFacts, reported: readonly ReportedWait[]):
   return [...waitsForPast(facts, reported), waitsForHandler(facts, reported)]
 }
 
+/** The sentence of the verdict takes at most this many kinds of event from the counts. */
+const mostKinds = 20
+
 const deployHandler =
   'Deploy a version of the consumer that has a handler for each of these types, or a handler of null to ignore it. The events and their keys then continue in order.'
 
@@ -36,8 +39,10 @@ function waitsForHandler(
   const replicas = relays.filter(({ state }) =>
     state.unavailable?.some(({ destination }) => destination === unknownTypes),
   )
-  const kinds = [...new Set(replicas.flatMap(({ state }) => state.withoutHandler ?? []))]
   const rows = counted.rows.filter(({ wait }) => wait?.waitsFor === 'handler')
+  // The counts may be a sample, and the lists of the replicas may be some seconds old.
+  const ofRows = rows.slice(0, mostKinds).map(({ topic, wait }) => kindText({ topic, type: wait?.type ?? null }))
+  const kinds = [...new Set([...replicas.flatMap(({ state }) => state.withoutHandler ?? []), ...ofRows])]
   return {
     ...kind,
     severity: severityOf(nowMs - (first.sinceMs ?? nowMs)),
