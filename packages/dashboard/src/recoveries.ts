@@ -47,7 +47,7 @@ function endOf({ end, published, matched, notTried }: RecoverReport, terms: Voca
   const stop = why[end]
   if (stop === undefined) return { sentence, isDone: true }
   if (notTried === undefined) return { sentence, stop }
-  const rest = `It has not tried ${plural(notTried, 'event')}, with which the next requeue begins.`
+  const rest = `It has not tried ${plural(notTried, 'event')}. In the next requeue, the keys that have just failed go last.`
   return { sentence, stop: `${stop} ${rest}`, atOnce: matched }
 }
 

@@ -118,7 +118,7 @@ export class ConsumerFixture {
     })
   }
 
-  /** The events of a late consumer count as ready while they wait. A replica may still report the wait just after its backfill. */
+  /** A replica may still report the wait just after its backfill. */
   async #awaitsBackfill(verdict: unknown): Promise<boolean> {
     if (!JSON.stringify(verdict).includes('waits for a backfill')) return false
     return (await this.#pool.query(`select from inbox_${this.deployment.name}.backfills`)).rowCount === 0

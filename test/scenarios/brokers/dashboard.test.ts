@@ -5,14 +5,26 @@ import { dashboardFixture } from '../../../packages/dashboard/test/dashboard-fix
 
 const patience = { timeout: 90_000, interval: 250 }
 
-/** The publisher accepts an event of this size, but the broker does not. ElasticMQ stands in for SQS. */
-const tooLarge = {
-  kafka: { bytes: 2_000_000, maxEventBytes: 3_000_000, refusal: /larger than the max message size|MESSAGE_TOO_LARGE/ },
-  rabbitmq: { bytes: 200_000, maxEventBytes: 1_000_000, refusal: /is larger than (configured )?max size/ },
-  sqs: { bytes: 700_000, maxEventBytes: 1_048_576, refusal: /TooLong/ },
-}
+/** The publisher accepts an event of this size, but the broker does not. fauxqs stands in for SQS, because ElasticMQ ignores the limit of a queue. */
+const refusals = [
+  {
+    title: 'Kafka',
+    name: 'kafka',
+    bytes: 2_000_000,
+    maxEventBytes: 3_000_000,
+    refusal: 'is larger than max.message.bytes',
+  },
+  {
+    title: 'RabbitMQ',
+    name: 'rabbitmq',
+    bytes: 200_000,
+    maxEventBytes: 1_000_000,
+    refusal: 'to the max_message_size of the server',
+  },
+  { title: 'SQS', name: 'sns', bytes: 200_000, maxEventBytes: 1_000_000, refusal: 'must be shorter than 100000 bytes' },
+] as const
 
-describe.each(['kafka', 'rabbitmq', 'sqs'] as const)('with %s behind it, the dashboard', (name) => {
+describe.each(refusals)('with $title behind it, the dashboard', ({ name, bytes, maxEventBytes, refusal }) => {
   it.skipIf(!canStartBroker(name))(
     'names an outage and its end, and then an event that the broker refuses, and one that the publisher refuses',
     { timeout: 240_000 },
@@ -21,9 +33,9 @@ describe.each(['kafka', 'rabbitmq', 'sqs'] as const)('with %s behind it, the das
         destinations: ['orders'],
         proxied: true,
         rabbitMqSettings: { max_message_size: '100000' },
+        sqsAttributes: { MaximumMessageSize: '100000' },
       })
       await using fixture = await dashboardFixture()
-      const { bytes, maxEventBytes, refusal } = tooLarge[name]
       const page = async (path: string): Promise<string> => (await fixture.get(path)).text.replaceAll(/<[^>]*>/g, ' ')
       const firstPage = (): Promise<string> => page('now')
       await fixture.outbox
@@ -41,10 +53,10 @@ describe.each(['kafka', 'rabbitmq', 'sqs'] as const)('with %s behind it, the das
       const payloadOf = (size: number): string => `convert_to(repeat('x', ${size}), 'UTF8')`
       await insertEvents(fixture.pool, 1, { key: `'large'`, payload: payloadOf(bytes) })
       await expect.poll(firstPage, patience).toContain('is held: it blocks its key')
-      for (const path of ['now', 'failures', 'blocked', 'event?id=2']) expect(await page(path), path).toMatch(refusal)
+      for (const path of ['now', 'failures', 'blocked', 'event?id=2']) expect(await page(path), path).toContain(refusal)
 
       await insertEvents(fixture.pool, 1, { key: `'larger'`, payload: payloadOf(maxEventBytes + 1) })
-      await expect.poll(() => page('failures'), patience).toContain(`bytes, maxEventBytes is ${maxEventBytes}`)
+      await expect.poll(() => page('failures'), patience).toContain(`accepts at most ${maxEventBytes}`)
     },
   )
 })

@@ -24,8 +24,8 @@ async function failingFor(labels: string, errorOf: (label: string) => unknown) {
 
 it('every page and command shows the error of a handler together with its cause', async () => {
   const cause = new Error('The request failed', { cause: new Error('Status code 503') })
-  const { replica, page, cli, operator } = await failingFor('a1 a2 b1 b2', (label) =>
-    label === 'a1' ? new Error('No tax', { cause }) : new Error('No mail', { cause }),
+  const { replica, page, cli, operator } = await failingFor('a1 a2 b1 c1 d1', (label) =>
+    label < 'c' ? new Error('No tax', { cause }) : new Error('No mail', { cause }),
   )
   await replica.drain()
   const { groups } = await operator.failures()

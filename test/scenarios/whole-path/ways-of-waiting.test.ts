@@ -152,7 +152,7 @@ it('says "at least" if more keys retry than a replica reports, and finds the rep
 it('a late consumer has a card without a button, and its backfill is no alarm until its count stops rising', {
   timeout: 90_000,
 }, async () => {
-  const { billing, inbox, shop, start, send, backfill, page, html } = await watchedInbox(2000)
+  const { billing, inbox, shop, start, send, backfill, cli, page, html } = await watchedInbox(2000)
   await send('a1 b1')
   const gate = Promise.withResolvers<void>()
   let calls = 0
@@ -176,17 +176,17 @@ it('a late consumer has a card without a button, and its backfill is no alarm un
   expect((await html('now')) + (await html('blocked')) + (await html('event?id=1'))).not.toContain('action?')
 
   await shop.insert(1500, { status: `'published'`, published_at: 'now()', type: `'placed'` })
+  await cli('pause', '--topic', 'orders', '--reason', 'a test', '--yes')
   expect((await backfill(...reset)).code).toBe(0)
-  await expect.poll(() => billing.effects(), patience).toHaveLength(1)
   // The copies have waited for ten minutes. With the dashboard's limit, some of them are counted and the others are only sighted.
-  const age = `update inbox_billing.events set ready_at = now() - interval '10 min'
-    where id in (select id from inbox_billing.events where status = 'pending' for update skip locked)`
+  await billing.pool.query(`update inbox_billing.events set ready_at = now() - interval '10 min'`)
+  await cli('resume', '--topic', 'orders', '--yes')
+  await expect.poll(() => billing.effects(), patience).toHaveLength(1)
   const lastHandled = (ago: string): Promise<unknown> =>
     billing.pool.query(
       `update inbox_billing.events set published_at = clock_timestamp() - $1::interval where status = 'published'`,
       [ago],
     )
-  await billing.pool.query(age)
   const verdict = async (): Promise<unknown> => (await overview(inbox, { limit: 1000 })).verdict
   await lastHandled('-1 min')
   await expect
@@ -194,10 +194,32 @@ it('a late consumer has a card without a button, and its backfill is no alarm un
     .toMatchObject({ level: 'well', headline: 'The copies of a backfill are being handled.' })
   expect((await readBacklog(inbox))?.oldestUnpausedAgeSeconds).toBe(0)
   await expect.poll(() => html('now'), patience).toContain('<progress max="1502" value="1">')
+  // A live event of another key is late as ever.
+  await billing.pool.query(
+    `insert into inbox_billing.events (topic, key, type, ready_at) values ('orders', 'live', 'placed', now() - interval '5 min')`,
+  )
+  expect((await overview(inbox)).verdict).toMatchObject({ level: 'critical', problems: [{ cause: 'slow' }] })
+  expect((await readBacklog(inbox))?.oldestUnpausedAgeSeconds).toBeCloseTo(300, -2)
   await lastHandled('2 min')
   expect(await verdict()).toMatchObject({ level: 'critical', problems: [{ cause: 'slow' }] })
   expect((await readBacklog(inbox))?.oldestUnpausedAgeSeconds).toBeGreaterThan(600)
 
   gate.resolve()
   await expect.poll(() => page('now'), patience).toMatch(/^(?!.*Backfill).*All received events are handled/)
+})
+
+it('reports stuck copies, also if the events that wait for them fill the counts', async () => {
+  const { billing, inbox, shop, start, send, backfill, cli } = await watchedInbox()
+  const end = Promise.withResolvers<void>()
+  await start({ handlerTimeoutMs: 120_000, handlers: { placed: () => end.promise } })
+  onTestFinished(() => end.resolve())
+  await shop.insert(200, { topic: `'cards'`, status: `'published'`, published_at: 'now()', type: `'placed'` })
+  await send('a1')
+  await cli('pause', '--topic', 'orders', '--reason', 'a test', '--yes')
+  expect((await backfill('--topic', 'cards')).code).toBe(0)
+  await billing.pool.query(`update inbox_billing.events set ready_at = now() - interval '10 min'`)
+  await cli('resume', '--topic', 'orders', '--yes')
+  await expect
+    .poll(() => overview(inbox, { limit: 2 }), patience)
+    .toMatchObject({ counts: { ready: { count: 0 } }, verdict: { level: 'critical', problems: [{ cause: 'slow' }] } })
 })

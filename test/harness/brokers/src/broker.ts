@@ -41,6 +41,8 @@ export interface BrokerOptions {
   readonly durable?: boolean
   /** More settings for the configuration file of RabbitMQ. */
   readonly rabbitMqSettings?: Record<string, string>
+  /** More attributes for each queue of SQS. */
+  readonly sqsAttributes?: Record<string, string>
 }
 
 export interface PlainMessage {

@@ -21,7 +21,7 @@ export async function fauxqs(open: AsyncDisposableStack, options: BrokerOptions)
 async function emulated(
   server: OwnServer & { readonly endpoint: string },
   open: AsyncDisposableStack,
-  { proxied }: BrokerOptions,
+  { proxied, sqsAttributes }: BrokerOptions,
 ): Promise<StartedBroker> {
   const proxy = proxied ? open.use(await startProxy(server.port)) : undefined
   const endpoint = `http://127.0.0.1:${(proxy ?? server).port}`
@@ -44,7 +44,7 @@ async function emulated(
     create: (names) =>
       withClient(async (client) => {
         for (const name of names)
-          await client.createQueue({ QueueName: `${name}.fifo`, Attributes: { FifoQueue: 'true' } })
+          await client.createQueue({ QueueName: `${name}.fifo`, Attributes: { FifoQueue: 'true', ...sqsAttributes } })
       }),
     remove: (name) => withQueue(name, (client, QueueUrl) => client.deleteQueue({ QueueUrl })),
     send: (name, messages) =>

@@ -29,8 +29,8 @@ export interface Backlog {
   /** Age of the oldest pending event, since it became pending; 0 without one. */
   readonly oldestPendingAgeSeconds: number | undefined
   /**
-   * The same without paused events. Next to thousands of those, it is the oldest of a sample. The events of a topic whose backfill is
-   * being handled count only since the latest copy was handled.
+   * The same without paused events. Next to thousands of those, it is the oldest of a sample. The copies of a backfill, and
+   * the events that wait for them, count only since the latest copy was handled.
    */
   readonly oldestUnpausedAgeSeconds: number | undefined
   /** Lanes whose first event is retrying, is held, or waits for a handler or a backfill, and lanes that an operator has paused. */

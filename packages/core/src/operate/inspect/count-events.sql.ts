@@ -73,8 +73,8 @@ export const nothingCounted: CountedEvents = {
 }
 
 /**
- * A backfill stores all its copies at once, so their age says nothing about the consumer. The events of its topics are late only by the
- * time since a copy was last handled.
+ * A backfill stores all its copies at once, so their age says nothing about the consumer. The copies, and the events that wait for
+ * them, are late only by the time since a copy was last handled. Beyond the counted rows, that holds for all events of the topic.
  */
 export const latenessOf = ({ copying }: Pick<CountedEvents, 'copying'>, topic: string, waitedMs: number): number =>
   Math.min(waitedMs, copying?.get(topic) ?? Infinity)
@@ -112,40 +112,47 @@ export function countEventsStatement(names: Names, source: RowSource = {}): (lim
     limit: '$1::int',
   })
   const inLine = keysInLineSql(names, source, bounded(`lane, available_at, ready_at, ${waitColumns(source)}`))
+  const followsCopy =
+    source.hasStarts === true
+      ? `count(*) filter (where came_by = 'backfill' or stop = 'earlier-copies') over line > 0`
+      : 'false'
   const ofBackfills = `'hasCopies', exists (select from unpublished_events where status = 'pending' and came_by = 'backfill'),
     'copying', case when ready_at < now() - interval '${String(lateMs)} ms' and exists (select from ${names.quotedSchema}.backfills) then ${copyingSql(names)} end,`
   const text = `with pauses as materialized (${holdsSql(names)}),
 unpublished_events as materialized (
-  select e.*, count(stop) over (partition by lane order by id rows unbounded preceding) > (stop is not null)::int is_behind
-  from (select e.*, ${stopSql(names, source)} stop from (${inLine}) e offset 0) e),
+  select e.*, count(stop) over line > (stop is not null)::int is_behind, ${followsCopy} follows_copy
+  from (select e.*, ${stopSql(names, source)} stop from (${inLine}) e offset 0) e
+  window line as (partition by lane order by id rows unbounded preceding)),
 waiting_events as materialized (${scanSql(names, 'waiting', bounded('available_at, created_at'))}),
 ${endedRowsSql(names, source, bounded('failed_at'))},
 pending_events as materialized (
-  select id, lane, topic, ready_at from unpublished_events where status = 'pending'
-  union all (${scanSql(names, 'pending', { as: 'oldest', columns: 'id, lane, topic, ready_at', most: 1000 })})),
+  select id, lane, topic, ready_at, follows_copy from unpublished_events where status = 'pending'
+  union all (${scanSql(names, 'pending', { as: 'oldest', columns: 'id, lane, topic, ready_at, true', most: 1000 })})),
 unpaused_events as (
-  select topic, ready_at from pending_events where (select topics is null and lanes is null from pauses)
-  union all select topic, ready_at from (
-    select topic, ready_at, bool_or(topic = any((select topics from pauses)::text[])) over (partition by lane order by id)
+  select topic, ready_at, follows_copy from pending_events where (select topics is null and lanes is null from pauses)
+  union all select topic, ready_at, follows_copy from (
+    select topic, ready_at, follows_copy, bool_or(topic = any((select topics from pauses)::text[])) over (partition by lane order by id)
       or lane = any((select lanes from pauses)::bigint[]) paused from pending_events) e
   where paused is not true and (select topics is not null or lanes is not null from pauses)),
 summary as materialized (
   select jsonb_build_object(${source.hasStarts === true ? ofBackfills : ''} 'oldestMs', ${ageSql('ready_at')},
-    'unpaused', (select jsonb_object_agg(topic, ${ageSql('since')}) from (select topic, min(ready_at) since from unpaused_events group by topic) e),
+    'unpaused', (select jsonb_agg(jsonb_build_array(topic, ${ageSql('since')})) from (
+      select case when follows_copy then topic end topic, min(ready_at) since from unpaused_events group by 1) e),
     'more', (select coalesce(jsonb_object_agg(ended_as, true), '{}') from cut_kinds) || jsonb_build_object(
       'inLine', (select count(*) from unpublished_events) >= $1::int, 'waiting', (select count(*) from waiting_events) >= $1::int,
       'uncounted', exists (select from ${reportedSql(names, 'uncounted')} group by r.id having count(*) >= ${String(maxUncounted)}))) facts
   from (select min(ready_at) ready_at from pending_events) oldest),
 counts as (
   select topic, kind, state, count(*) events, min(ready_at) since, min(greatest(available_at, ready_at)) filter (where state <> 'blocked') due_at,
-    min(id) example, ${asWaitSql('stop')} waits_for, case when stop = 'handler' then type end waiting_type, count(*) filter (where not is_behind) keys
-    from (select *, ${pendingStateSql('stop', 'is_behind')} state from unpublished_events where status = 'pending') e group by 1, 2, 3, 8, 9
+    min(id) example, ${asWaitSql('stop')} waits_for, case when stop = 'handler' then type end waiting_type, count(*) filter (where not is_behind) keys,
+    follows_copy and state = 'ready' follows_copy
+    from (select *, ${pendingStateSql('stop', 'is_behind')} state from unpublished_events where status = 'pending') e group by 1, 2, 3, 8, 9, 11
   union all select topic, kind, 'scheduled', count(*), null, min(greatest(available_at, created_at)), (array_agg(id order by available_at, id))[1],
-    null, null, null from waiting_events where status = 'scheduled' group by 1, 2
+    null, null, null, null from waiting_events where status = 'scheduled' group by 1, 2
   union all select topic, kind, status, count(*), min(failed_at), null, case when status = 'failed' or kind = 'damage' then max(id) else min(id) end,
-    null, null, null from ended_rows group by 1, 2, 3)
+    null, null, null, null from ended_rows group by 1, 2, 3)
 select case when row_number() over () = 1 then facts end, topic, kind, state, events, ${ageSql('since')},
-  case when due_at <= clock_timestamp() then ${ageSql('due_at')} end, example, waits_for, waiting_type, keys
+  case when due_at <= clock_timestamp() then ${ageSql('due_at')} end, example, waits_for, waiting_type, keys, follows_copy
 from summary left join counts on true`
   return (limit) => ({ text, values: [limit] })
 }
@@ -159,15 +166,15 @@ const msOf = (value: unknown): number | null => (value === null || value === und
 /** The first column of the first row. */
 interface Summary extends Pick<CountedEvents, 'oldestMs' | 'hasCopies'> {
   readonly more: Partial<CountedEvents['more']>
-  /** The age of the oldest event of each topic, in ms. */
-  readonly unpaused: Readonly<Record<string, number>> | null
+  /** The ages of the oldest events, in ms. An entry has a topic if its events may wait for the copies of that topic's backfill. */
+  readonly unpaused: readonly (readonly [topic: string | null, ageMs: number])[] | null
   readonly copying?: Readonly<Record<string, number>> | null
 }
 
 export function readCounted(rows: readonly Row[]): CountedEvents {
   const { more, oldestMs, unpaused, hasCopies, copying } = JSON.parse(rows[0]?.[0] as string) as Summary
   const progress = copying ? { copying: new Map(Object.entries(copying)) } : {}
-  const lateness = Object.entries(unpaused ?? {}).map(([topic, ms]) => latenessOf(progress, topic, ms))
+  const lateness = (unpaused ?? []).map(([topic, ms]) => (topic === null ? ms : latenessOf(progress, topic, ms)))
   return {
     more: { ...nothingCounted.more, ...more },
     oldestMs,
@@ -179,7 +186,7 @@ export function readCounted(rows: readonly Row[]): CountedEvents {
 }
 
 function readRow(row: Row, progress: Pick<CountedEvents, 'copying'>): CountedRow {
-  const [, topic, kind, state, count, age, due, example, waitsFor, type, keys] = row
+  const [, topic, kind, state, count, age, due, example, waitsFor, type, keys, followsCopy] = row
   const dueMs = msOf(due)
   return {
     topic: topic as string,
@@ -190,7 +197,7 @@ function readRow(row: Row, progress: Pick<CountedEvents, 'copying'>): CountedRow
     }),
     count: Number(count),
     ageMs: msOf(age),
-    dueMs: dueMs && latenessOf(progress, topic as string, dueMs),
+    dueMs: dueMs !== null && followsCopy === 't' ? latenessOf(progress, topic as string, dueMs) : dueMs,
     example: example as string,
   }
 }

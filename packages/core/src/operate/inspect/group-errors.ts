@@ -7,7 +7,8 @@ import { errorSummary } from '../../kit/innermost-cause.ts'
 //    after a small letter.
 // 2. Within a shape, such a word is a name if the events repeat a few spellings of it. Names divide the shape into groups.
 //
-// Both rules are about the innermost cause. If a handler or an adapter has wrapped it, the shape of that outermost message counts too.
+// Both rules are about the innermost cause. If a handler or an adapter has wrapped it, the shape of that outermost message counts as one
+// more such word. So a few different messages divide a group, but a message that has the name of each customer does not.
 //
 // A fingerprint is the hash of a shape. If the shape has names, their positions and their hash follow. So a fingerprint selects the same
 // events after other groups have been requeued.
@@ -33,8 +34,9 @@ interface ErrorParts {
 
 function partsOf(cause: string): ErrorParts {
   const { outermost, innermost } = errorSummary(cause)
-  const parts = partsOfMessage(innermost)
-  return outermost === undefined ? parts : { ...parts, shape: `${partsOfMessage(outermost).shape}< ${parts.shape}` }
+  const { shape, values } = partsOfMessage(innermost)
+  if (outermost === undefined) return { shape, values }
+  return { shape: `< ${shape}`, values: [...values, partsOfMessage(outermost).shape] }
 }
 
 function partsOfMessage(message: string): ErrorParts {

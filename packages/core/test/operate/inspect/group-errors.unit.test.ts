@@ -52,9 +52,20 @@ describe('the groups of errors', () => {
         'Invalid `prisma.a.create()` invocation: < ',
       ],
     ]
-    const groups = alike.map((wrappers) => [...new Set(fingerprintsOf(wrappers.map((wrapper) => wrapper + cause)))])
-    expect(groups.map(({ length }) => length)).toEqual([1, 1, 1, 1])
-    expect(new Set(groups.flat()).size).toBe(4)
+    const fingerprints = fingerprintsOf(
+      alike.flatMap((wrappers) => [...wrappers, ...wrappers].map((each) => each + cause)),
+    )
+    const groups = alike.map((wrappers) => new Set(fingerprints.splice(0, 2 * wrappers.length)))
+    expect(groups.map(({ size }) => size)).toEqual([1, 1, 1, 1])
+    expect(groups.reduce((all, each) => all.union(each)).size).toBe(4)
+  })
+
+  it('stay whole if the outermost message has the name of each customer', () => {
+    const texts = ['ann', 'bob', 'cy', 'di'].map(
+      (name) => `Error: Could not mail ${name}@example.com < Error: Status 503`,
+    )
+    const [group = '', ...others] = new Set(fingerprintsOf(texts))
+    expect([others, texts.every((text) => isInGroup(group, text))]).toEqual([[], true])
   })
 
   it('keep their fingerprints when another group has been requeued', () => {
