@@ -11,7 +11,7 @@ import { openDashboard } from '../../docs/samples/how-to/dashboard.ts'
 import { openOutbox } from '../../docs/samples/how-to/delete-events.ts'
 import { relayTenants } from '../../docs/samples/how-to/many-outboxes.ts'
 import { CurrentPrometheusExporter } from '../../docs/samples/how-to/prometheus-exporter.ts'
-import { emptyServers, folderInCheckout, savePrograms } from '../scenarios/readme-programs.ts'
+import { emptyServers } from '../scenarios/readme-programs.ts'
 
 async function database(): Promise<pg.Pool> {
   const pool = new pg.Pool({ connectionString: await freshDatabase() })
@@ -125,14 +125,18 @@ test.skipIf(!available('redis', { own: true }))('the samples that publish and co
 })
 
 test.skipIf(!available('redis', { own: true }))(
-  "the README's consumer applies the events of the README's program",
+  'the programs of "Core and one adapter" lead to a paid invoice',
   async () => {
     const { env, rows } = await emptyServers()
-    const [program = ''] = savePrograms(folderInCheckout())
-    expect(await startProgram(program, [], { ...process.env, ...env }).end).toMatchObject({ how: 0 })
-    const ledger = startProgram('docs/samples/how-to/ledger.ts', [], { ...process.env, ...env })
-    onTestFinished(() => void ledger.process.kill('SIGKILL'))
-    await expect.poll(() => rows('table balances'), { timeout: 60_000 }).toEqual([{ id: '7', balance: 25 }])
+    await rows('create table orders (id serial primary key, total int, paid boolean)')
+    await rows('create table invoices (order_id int, total int, paid boolean)')
+    for (const name of ['shop', 'redis-streams']) {
+      const program = startProgram(`docs/samples/own-client/${name}.ts`, [], { ...process.env, ...env })
+      onTestFinished(() => void program.process.kill('SIGKILL'))
+    }
+    await expect
+      .poll(() => rows('table invoices'), { timeout: 60_000 })
+      .toEqual([{ order_id: 1, total: 10, paid: true }])
   },
 )
 

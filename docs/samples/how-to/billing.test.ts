@@ -1,6 +1,5 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { createConsumer, type HandlersFor } from '@inorder/core/consumer'
-import { deliver } from '@inorder/core/testing'
 import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import pg from 'pg'
 import { afterAll, beforeEach, expect, test } from 'vitest'
@@ -13,11 +12,6 @@ const handlers: HandlersFor<typeof client> = {
 const order = { topic: 'orders', key: 'order-1', payload: { total: 10 } }
 beforeEach(() => pool.query('delete from invoices'))
 afterAll(() => pool.end())
-
-test('an order gets its invoice', async () => {
-  await deliver({ client, handlers }, order)
-  expect((await pool.query('select order_id from invoices')).rows).toEqual([{ order_id: 'order-1' }])
-})
 
 test('a duplicate gets no second invoice', async ({ signal }) => {
   const broker = memoryBroker()

@@ -4,6 +4,7 @@ import { eventually, poolFor } from '../../chaos/damage/shop-fixture.ts'
 import { type PrintedPage, printedPage, shownOutput } from '../printed-page.ts'
 
 export const recipesPage = printedPage('docs/topics/recipes.md')
+const stagingPage = printedPage('docs/topics/development-and-staging.md')
 
 type Variables = Readonly<Record<string, string>>
 
@@ -14,7 +15,8 @@ export class PrintedRecipe {
   readonly #variables: () => Variables
 
   constructor(heading: string, variables: () => Variables) {
-    this.blocks = recipesPage.section(heading).steps()
+    const page = stagingPage.text.includes(`# ${heading}\n`) ? stagingPage : recipesPage
+    this.blocks = page.section(heading).steps()
     this.#variables = variables
   }
 

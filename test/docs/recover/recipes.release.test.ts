@@ -228,7 +228,9 @@ const recipes: Readonly<Record<string, Recipe>> = {
 }
 
 test('every command on the page of recipes belongs to a tested recipe', () => {
-  const tested = Object.keys(recipes).flatMap((heading) => recipesPage.section(heading).blocks('sh'))
+  const tested = Object.keys(recipes)
+    .filter((heading) => recipesPage.text.includes(`# ${heading}\n`))
+    .flatMap((heading) => recipesPage.section(heading).blocks('sh'))
   expect(recipesPage.text.match(/```sh/g)).toHaveLength(tested.length)
 })
 
