@@ -19,6 +19,8 @@ function slowToBegin(receiver: Receiver): { readonly processed: unknown[]; reado
 }
 
 describe('the order of a key', () => {
+  // Documented for HTTP: The endpoint is slower than the timeout.
+  // Documented for HTTP: A relay freezes, and another relay takes over.
   test.each(['the same relay', 'another relay'])(
     'has a late duplicate with the same id when a slow request is followed by those of %s',
     async (who) => {
@@ -33,6 +35,7 @@ describe('the order of a key', () => {
     },
   )
 
+  // Documented for HTTP: The endpoint answers before it has processed the event.
   test('is lost by a receiver that answers before it has processed the event', async () => {
     const receiver = await receiverFor()
     const { processed, goOn } = slowToBegin(receiver)
@@ -47,6 +50,7 @@ describe('the order of a key', () => {
     await expect.poll(() => processed).toEqual(['second', 'first'])
   })
 
+  // Documented for HTTP: The URL of an endpoint changes.
   test('does not hold between the receivers of an old and a new URL', async () => {
     const [old, current] = [await receiverFor(), await receiverFor()]
     const { processed, goOn } = slowToBegin(old)

@@ -312,6 +312,7 @@ describe('kafkaPublisher and kafkaReader', () => {
     expect(messageOf(large)).toMatch(/^The record has 1000\d\d\d bytes, maxEventBytes is 1000000$/)
   })
 
+  // Documented for Kafka: Compaction or retention deletes unread records.
   test.each<[string, Record<string, string>]>([
     ['one replica', {}],
     ['every write is refused', { 'min.insync.replicas': '2' }],

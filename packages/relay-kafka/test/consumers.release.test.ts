@@ -17,6 +17,7 @@ const ways: [string, (work: Work) => ConsumerRunConfig, number[]][] = [
     [0, 1, 2, 3],
   ],
   [
+    // Documented for Kafka: You read with a plain Kafka client, and process records in parallel.
     'lost by one that processes several records in parallel',
     (work) => ({
       async eachBatch({ batch }) {
@@ -82,6 +83,7 @@ describe('the order of a key in a partition', () => {
     expect(used.map(({ high }) => high)).toEqual(['1', '1'])
   })
 
+  // Documented for Kafka: You add partitions to a topic.
   test('is reported at risk when partitions were added under a running publisher, unless their number is pinned', async () => {
     await direct.createTopic('grown', 2)
     const open = async (partitions?: number): Promise<Publisher> => {

@@ -61,6 +61,7 @@ describe('kafkaPublisher', () => {
   const idsIn = async (topic: string): Promise<string[]> => (await direct.read(topic)).map(({ eventId }) => eventId)
   const messageOf = ({ failure }: RunResult): string => String((failure?.cause as Error | undefined)?.message)
 
+  // Documented for Kafka: Batches cannot overtake each other.
   test.each([true, false])(
     'has at most one request in flight to a partition, however many publish calls overlap: idempotent %s',
     async (idempotent) => {
@@ -121,6 +122,7 @@ describe('kafkaPublisher', () => {
     expect(await idsIn('rewound')).toEqual([first.eventId, third.eventId])
   }, 120_000)
 
+  // Documented for Kafka: A record that was never written does not count as published.
   test('never lets a batch pass as the repetition of one whose answer was lost', async () => {
     await direct.createTopic('swallowed', 1)
     const publisher = await open({ requestTimeoutMs: 1000 })
@@ -155,6 +157,7 @@ describe('kafkaPublisher', () => {
     expect(await idsIn('swallowed')).toEqual([first, second, third].map(({ eventId }) => eventId))
   })
 
+  // Documented for Kafka: A request times out, and reaches Kafka later.
   test('answers unknown at the deadline when a send never returns; a late arrival is a duplicate with the same id', async () => {
     await direct.createTopic('silent', 1)
     const publisher = await open()
@@ -234,6 +237,7 @@ describe('kafkaPublisher', () => {
     expect(messageOf(gone)).toBe('The topic deleted does not exist. Create it, then its events are published')
   }, 60_000)
 
+  // Documented for Kafka: A record that was never written does not count as published.
   test('accepts only answers that name the partition: a topic recreated with fewer partitions loses nothing', async () => {
     await direct.createTopic('recreated', 6)
     const publisher = await open()

@@ -146,6 +146,7 @@ describe('kafkaReceiver', { timeout: 90_000 }, async () => {
       await context.expect.poll(effects).toEqual(byKey)
     })
 
+    // Documented for Kafka: A rebalance skips no record.
     test('a rebalance does not wait for store, and the next owner gets the same batch', async (context) => {
       const topic = await newTopic(2)
       await Promise.all([sendForeign(topic, 'first', 0), sendForeign(topic, 'second', 1)])
@@ -213,6 +214,7 @@ describe('kafkaReceiver', { timeout: 90_000 }, async () => {
       expect(notices).toEqual([])
     })
 
+    // Documented for Kafka: Compaction or retention deletes unread records.
     test('it reports records that were deleted unread, and continues with the oldest', async (context) => {
       const topic = await newTopic()
       const first = await publish(topic)
@@ -314,6 +316,7 @@ describe('kafkaReceiver', { timeout: 90_000 }, async () => {
       expect(Math.max(...batches.map(({ length }) => length))).toBeLessThanOrEqual(9)
     })
 
+    // Documented for Kafka: A consumer does not start on a compacted topic.
     test('it refuses a compacted topic, and reads one that was compacted earlier', async (context) => {
       const compacting = { 'cleanup.policy': 'compact,delete', 'segment.ms': '1', 'min.cleanable.dirty.ratio': '0.01' }
       const [topic, other] = [await newTopic(1, compacting), await newTopic()]

@@ -90,6 +90,7 @@ describe('on one node', { timeout: 90_000 }, () => {
     expect(new Set(tap.acks())).toEqual(new Set([-1]))
   })
 
+  // Documented for Kafka: A shared request is as safe as separate requests.
   test.each([true, false])(
     'a refused batch neither fails, doubles nor loses the batches beside it: idempotent %s',
     async (idempotent) => {
@@ -128,6 +129,7 @@ describe('on one node', { timeout: 90_000 }, () => {
     expect(idsOf(await direct.read('kept'))).toEqual(idsOf([...first, ...second, ...third]))
   })
 
+  // Documented for Kafka: A failing partition leaves the shared requests.
   test('a partition that keeps failing stays out of the requests of healthy partitions', async () => {
     await direct.createTopic('steady', 3)
     await direct.createTopic('failing', 1, limited)
@@ -144,6 +146,7 @@ describe('on one node', { timeout: 90_000 }, () => {
     expect(requests).toEqual([5, 2, 2])
   })
 
+  // Documented for Kafka: A shared request is as safe as separate requests.
   test('later batches never pass as the repetition of a shared request whose answer was lost', async () => {
     await direct.createTopic('swallowed', 3)
     using tap = tapWire(proxy.port)
@@ -161,6 +164,7 @@ describe('on one node', { timeout: 90_000 }, () => {
     expect(idsOf(await direct.read('swallowed'))).toEqual(idsOf([...first, ...second, ...third]))
   })
 
+  // Documented for Kafka: A shared request is as safe as separate requests.
   test('calls that wait behind a shared request whose answer was lost are written once', async () => {
     await direct.createTopic('queued', 3)
     using tap = tapWire(proxy.port)
@@ -180,6 +184,7 @@ describe('on one node', { timeout: 90_000 }, () => {
     expect(tap.mostAtOnce()).toBe(1)
   })
 
+  // Documented for Kafka: A shared request is as safe as separate requests.
   test('a partition that is gone is not acknowledged together with a partition that exists', async () => {
     await direct.createTopic('shrunk', 3)
     const publisher = await open(proxy.port)
@@ -196,6 +201,7 @@ describe('on one node', { timeout: 90_000 }, () => {
   })
 })
 
+// Documented for Kafka: A shared request is as safe as separate requests.
 test('a leader that moves away from a shared request causes no loss and no duplicate', async () => {
   const { port, direct } = await startTwoNodes()
   await createKafkaTopics(direct.admin, [{ topic: 'moved', replicaAssignment: placed([1], [1], [2]), configEntries }])
@@ -226,6 +232,7 @@ test('a leader that moves away from a shared request causes no loss and no dupli
   expect(idsOf(await direct.read('moved'))).toEqual(idsOf(written))
 }, 180_000)
 
+// Documented for Kafka: A failing partition leaves the shared requests.
 test('a partition that keeps waiting for a replica does not keep delaying the other partitions of its leader', async () => {
   // A follower gets new records only after ten minutes, and counts as in sync for that long.
   const { port, direct } = await startTwoNodes({

@@ -176,6 +176,7 @@ describe('faults of RabbitMQ', async () => {
     })
   })
 
+  // Documented for RabbitMQ: A relay freezes, and another relay takes over.
   test('a publish call that timed out at another relay can arrive late, as a duplicate with the same id', async () => {
     await createQueues('inherited')
     const [frozen, heir] = [await connected(), await bench.connected()]
@@ -192,6 +193,7 @@ describe('faults of RabbitMQ', async () => {
   })
 
   describe('check', () => {
+    // Documented for RabbitMQ: You set `mandatory: false`.
     test('warns of unsafe options', async () => {
       const options = { exchange: 'amq.topic', mandatory: false, fence: 'none' as const, maxRunInFlight: 5 }
       const publisher = await connected({ url: `${url}?heartbeat=0`, ...options })

@@ -40,6 +40,7 @@ describe('a publisher that reconnects', async () => {
   }
 
   // What a cluster answers while the node of the last connection is down: its record of the lock is still there.
+  // Documented for RabbitMQ: A replaced connection cannot write late.
   test('waits three heartbeats for a lock that the server does not release, and then takes another', {
     timeout: 120_000,
   }, async () => {

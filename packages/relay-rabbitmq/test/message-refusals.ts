@@ -56,6 +56,7 @@ export function messageRefusals(
       expect(log()).not.toContain('operation not permitted on the default exchange')
     })
 
+    // Documented for RabbitMQ: An event without a queue is not dropped.
     test('a missing queue is an outage of its destination, and check names it', async () => {
       await observer.createQueue('here')
       const publisher = await connected()

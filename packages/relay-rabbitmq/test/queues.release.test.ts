@@ -46,6 +46,7 @@ describe('queues of RabbitMQ', async () => {
     const hasDefaultLimit = Number.parseInt(observer.model.connection.serverProperties.version, 10) >= 4
     const unlimited = { 'x-queue-type': 'quorum', ...(hasDefaultLimit && { 'x-delivery-limit': -1 }) }
 
+    // Documented for RabbitMQ: Your plain AMQP clients take several messages at a time, or requeue a message.
     test('is kept by one active consumer of several, even when it is killed: the next one continues with its messages', async () => {
       await observer.createQueue('active', { arguments: ordered })
       const lanes = ['a', 'b', 'c', 'd'].map((key) => run(25, { topic: 'active', key }))
@@ -85,6 +86,7 @@ describe('queues of RabbitMQ', async () => {
       await Promise.all(consumers.map((model) => model.close().catch(() => undefined)))
     })
 
+    // Documented for RabbitMQ: Your plain AMQP clients take several messages at a time, or requeue a message.
     test('is lost by two consumers at the same time, which process one key in parallel', async () => {
       await observer.createQueue('competing', classic)
       const events = run(2, { topic: 'competing' })
@@ -99,6 +101,7 @@ describe('queues of RabbitMQ', async () => {
       await Promise.all(channels.map((own) => own.close()))
     })
 
+    // Documented for RabbitMQ: Your plain AMQP clients take several messages at a time, or requeue a message.
     test('is lost by a prefetch above 1, which returns a message behind those already delivered', async () => {
       await observer.createQueue('prefetched', { arguments: ordered })
       const [first, second, third] = run(3, { topic: 'prefetched' })
@@ -108,6 +111,7 @@ describe('queues of RabbitMQ', async () => {
       expect(got).toEqual(idsOf([first, second, third, first]))
     })
 
+    // Documented for RabbitMQ: Your plain AMQP clients take several messages at a time, or requeue a message.
     test.each([
       ['is kept with a delivery limit: a returned message comes first', ordered, [0, 1, 1, 2, 3]],
       ['is lost without one: a returned message comes last', unlimited, [0, 1, 2, 3, 1]],
@@ -153,6 +157,8 @@ describe('queues of RabbitMQ', async () => {
       expect(await idsIn('priorities')).toEqual(idsOf(events))
     })
 
+    // Documented for RabbitMQ: You set `maxRunInFlight` above 1.
+    // Documented for RabbitMQ: An event cannot overtake a refused event.
     test.each([
       ['is kept with one event in flight', 1, true],
       ['can be lost with several in flight', 20, false],
@@ -180,6 +186,7 @@ describe('queues of RabbitMQ', async () => {
       await own.close()
     })
 
+    // Documented for RabbitMQ: You change the number of queues for a topic.
     test('is kept by a hash exchange over the key, until another queue is bound', async () => {
       await channel.assertExchange('hash', 'x-consistent-hash', { arguments: { 'hash-header': 'outbox-key' } })
       const queues = ['hash 1', 'hash 2', 'hash 3']
@@ -214,6 +221,7 @@ describe('queues of RabbitMQ', async () => {
   })
 
   describe('an acknowledged message', () => {
+    // Documented for RabbitMQ: The queue has a TTL or a length limit, or is deleted.
     test('is dropped by a queue with a length limit, unless that rejects', async () => {
       await observer.createQueue('short', { arguments: { 'x-max-length': 2 } })
       const events = run(5, { topic: 'short' })
@@ -221,12 +229,14 @@ describe('queues of RabbitMQ', async () => {
       expect(await idsIn('short')).toEqual(idsOf(events.slice(3)))
     })
 
+    // Documented for RabbitMQ: The queue has a TTL or a length limit, or is deleted.
     test('is dropped when its time to live has expired', async () => {
       await observer.createQueue('short-lived', { arguments: { 'x-message-ttl': 1 } })
       expect(await publishUntilAcknowledged(await connected(), run(3, { topic: 'short-lived' }))).toEqual([])
       await expect.poll(async () => (await channel.checkQueue('short-lived')).messageCount).toBe(0)
     })
 
+    // Documented for RabbitMQ: The queue has a TTL or a length limit, or is deleted.
     test('is dropped when a policy limits a longer queue, although it rejects, unless it rejected before', async () => {
       const publisher = await connected()
       const policy = (queue: string, definition: object): Promise<string> =>
@@ -248,6 +258,7 @@ describe('queues of RabbitMQ', async () => {
       expect(await length('in two steps')).toBeGreaterThanOrEqual(5)
     })
 
+    // Documented for RabbitMQ: The exchange has an alternate exchange.
     test('may be at the alternate exchange, without any notice', async () => {
       await channel.assertExchange('elsewhere', 'fanout')
       await observer.createQueue('elsewhere', classic)

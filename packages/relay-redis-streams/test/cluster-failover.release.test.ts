@@ -77,6 +77,7 @@ test('the publisher follows a dead node to its replica and back, and nothing con
 
 const freezing = await ownCluster()
 
+// Documented for Redis: A cluster node freezes, is replaced, and wakes up.
 test('entries that a replaced node accepts after a freeze disappear when it becomes a replica', async () => {
   const { servers, clients, connected, topicsOfEach, idsIn } = freezing
   const heir = await replicaIn(freezing)

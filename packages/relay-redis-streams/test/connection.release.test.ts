@@ -109,6 +109,7 @@ describe('a publish call that timed out', () => {
     return { seen: await observer.eventIds('orders'), m1, m2 }
   }
 
+  // Documented for Redis: A write that timed out cannot arrive after the same relay's next write.
   test('never arrives after its successors when the network delays it', async () => {
     const { seen, m1, m2 } = await heldBack(await connected())
     expect(seen).toEqual([m1, m2])
@@ -151,6 +152,7 @@ test('one publish call that times out makes the others in flight unknown immedia
   proxy.reset()
 })
 
+// Documented for Redis: A relay freezes, and another relay takes over.
 test('a publish call that timed out at another relay can arrive late, as a duplicate with the same id', async () => {
   const frozen = await connected()
   const heir = await connected({ connection: server.url })

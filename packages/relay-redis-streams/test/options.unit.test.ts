@@ -143,6 +143,7 @@ describe('options of ioredis', () => {
     expect(describeWhere(checkedConnection(cluster, []))).toBe('the Redis Cluster of a:6379')
   })
 
+  // Documented for Redis: ioredis cannot resend old commands.
   test('refuse a cluster client', () => {
     const cluster = new Redis.Cluster([{ host: 'localhost', port: 7000 }], { lazyConnect: true })
     expect(refusal({ connection: cluster }).message).toContain('cluster')

@@ -333,6 +333,7 @@ describe('a receiver', () => {
 describe('the check', () => {
   const unsafe = (text: string): object => ({ code: 'QUEUE_UNSAFE', message: saying(text) })
 
+  // Documented for Redis: A consumer does not start if Redis could evict its stream.
   test('refuses eviction of all keys, but only with a memory limit', async () => {
     onTestFinished(async () => {
       await redis.config('SET', 'maxmemory', '0', 'maxmemory-policy', 'noeviction')

@@ -55,6 +55,7 @@ test('trimming is off by default', () => {
   expect(appendArguments([], { olderThanMs: 1000 })).toEqual(['MINID', '~', '1000'])
 })
 
+// Documented for Redis: You change `shards`, the number of streams for a topic.
 test('the shard of a key never changes', () => {
   // CRC-32 of the UTF-8 key, as in zlib: consumers compute it in other languages.
   expect(streamOf(event({ key: 'customer-9' }), 'orders', 1)).toBe('orders')

@@ -8,6 +8,7 @@ import { ownRedis } from './own-redis.ts'
 
 const { server, redis, observer, connected } = await ownRedis()
 
+// Documented for Redis: An event cannot overtake a refused event.
 test('a refusal inside a script keeps the entries before it and none behind it', async () => {
   const publisher = await connected()
   // Two ids are left in this stream, so the third event of the batch is refused inside the script.
@@ -116,6 +117,7 @@ describe('permissions', () => {
     expect(await publish(publisher, run(1))).toMatchObject({ acknowledged: 1 })
   })
 
+  // Documented for Redis: A proxy that shares connections is refused.
   test('connect refuses a user whose connections have no name, because the fence needs it', async () => {
     await as(['~*', '+@all', '-client', '+client|id', '+client|kill', '+client|list'])
     await expect(connected({ connection })).rejects.toThrow(/CLIENT SETNAME/)

@@ -17,6 +17,7 @@ test('nothing is trimmed by default, although a group has read nothing', async (
   expect((await publisher.check()).findings.map(({ what }) => what).join()).not.toContain('trim')
 })
 
+// Documented for Redis: You set the publisher's option `trim`.
 test('trimming to a length is opt-in and causes a warning', async () => {
   const exact = await connected({ trim: { maxLength: 1000, approximate: false } })
   const rough = await connected({ trim: { maxLength: 1000 } })
@@ -31,6 +32,7 @@ test('trimming to a length is opt-in and causes a warning', async () => {
   expect((await exact.check()).findings.map(({ what }) => what)).toContain('trim removes unread entries')
 })
 
+// Documented for Redis: You set the publisher's option `trim`.
 test('check reports how many entries were trimmed before each group read them', async () => {
   const publisher = await connected({ trim: { maxLength: 10, approximate: false } })
   for (const group of ['offline', 'keen']) await redis.xgroup('CREATE', 'orders', group, '0', 'MKSTREAM')
@@ -114,6 +116,7 @@ test('a key stays in one shard, named by its CRC-32, and keeps its order there',
   expect(Math.min(...lengths)).toBeGreaterThan(0)
 })
 
+// Documented for Redis: Your `stream` function sends one key to several streams.
 test('the option stream sets the name of the stream', async () => {
   const publisher = await connected({ stream: ({ topic }) => `shop.${topic}` })
   const result = await publish(publisher, run(1))
@@ -122,6 +125,7 @@ test('the option stream sets the name of the stream', async () => {
   expect(await redis.xlen('shop.orders')).toBe(1)
 })
 
+// Documented for Redis: ioredis cannot resend old commands.
 test("the publisher connects like the application's client, without using it", async () => {
   const client = new Redis(server.url, { lazyConnect: true, enableAutoPipelining: true, db: 3 })
   const publisher = await connected({ connection: client })

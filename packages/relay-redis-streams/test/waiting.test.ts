@@ -6,6 +6,7 @@ import { ownRedis } from './own-redis.ts'
 
 const { server, redis, connected } = await ownRedis()
 
+// Documented for Redis: Redis restarts.
 test.each([
   ['is lost after a kill without an append-only file', false, 0],
   ['survives a kill with an append-only file that is always synced', true, 1],
@@ -20,6 +21,7 @@ test.each([
   expect(await arrivals({ connection: killed.url, streams: ['orders'] })).toHaveLength(expected)
 })
 
+// Documented for Redis: Redis evicts data to free memory.
 test('an allkeys policy deletes an unread stream, and check warns of it', async () => {
   await using small = await startRedis({ config: { 'maxmemory-policy': 'allkeys-lru', maxmemory: '8mb' } })
   await using plainClient = observe(small.url)

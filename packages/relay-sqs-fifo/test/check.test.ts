@@ -38,6 +38,7 @@ describe('check of sqsFifoPublisher', async () => {
     ['a small largest message', { MaximumMessageSize: '2048' }, /MaximumMessageSize is 2048, below maxEventBytes/],
   ]
 
+  // Documented for SQS: The queue has a dead-letter queue.
   test.each(unsafe)('warns of %s, with a fix', async (_, attributes, words) => {
     const { ok, findings } = await checkOf(attributes)
     expect(findings).toMatchObject([{ severity: 'warning', what: expect.stringMatching(words) as string }])

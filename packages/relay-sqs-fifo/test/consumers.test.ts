@@ -51,6 +51,7 @@ describe('the order of a key in SQS', async () => {
   const server = await startFauxqs()
   const { direct } = await emulatorFixture(async () => server)
 
+  // Documented for SQS: Your plain SQS client handles a batch in parallel, or continues after a failure.
   test('is kept while a message is processed: no consumer receives the next one', async () => {
     const queue = 'one-at-a-time.fifo'
     await direct.createQueue(queue)
@@ -64,6 +65,7 @@ describe('the order of a key in SQS', async () => {
     expect(idsOf(await receive())).toEqual([events[1]?.eventId])
   })
 
+  // Documented for SQS: Your plain SQS client handles a batch in parallel, or continues after a failure.
   test('is lost when processing exceeds the visibility timeout, unless that is extended', async () => {
     const queue = 'slow-work.fifo'
     await direct.createQueue(queue)
@@ -83,6 +85,7 @@ describe('the order of a key in SQS', async () => {
     expect(idsOf(await receive())).toEqual([second.eventId])
   })
 
+  // Documented for SQS: The relay repeats a send after more than five minutes.
   test('is kept by a retry after more than five minutes, whose duplicate has the same id and comes before the next event', async () => {
     const queue = 'late-retry.fifo'
     await direct.createQueue(queue)
@@ -98,6 +101,7 @@ describe('the order of a key in SQS', async () => {
     expect((await direct.read(queue)).map(({ eventId }) => eventId)).toEqual(ids)
   })
 
+  // Documented for SQS: The queue has a dead-letter queue.
   test('continues behind a message that was received too often and moved to the dead-letter queue', async () => {
     const [queue, dead] = ['redriven.fifo', 'dead.fifo']
     await direct.createQueue(dead)
@@ -113,6 +117,7 @@ describe('the order of a key in SQS', async () => {
     expect((await direct.read(dead)).map(({ eventId }) => eventId)).toEqual([first.eventId])
   })
 
+  // Documented for SQS: Another program sends to the same queue.
   test('has a gap when another sender has used the deduplication id of an event', async () => {
     const queue = 'shared.fifo'
     await direct.createQueue(queue)
@@ -129,6 +134,7 @@ describe('the order of a key in SQS', async () => {
     ['groupBy', { queue: 'regrouped.fifo' }, { queue: 'regrouped.fifo', groupBy: 'queue' }],
   ]
 
+  // Documented for SQS: You change the publisher's `queue` or `groupBy`.
   test.each(changes)('is lost by another %s: the next event no longer waits for the last', async (_, before, after) => {
     const queues = [...new Set([before.queue, after.queue])]
     for (const queue of queues) await direct.createQueue(queue)
@@ -145,6 +151,7 @@ describe('the order of a key in SQS', async () => {
 describe('several messages of a key in one call', async () => {
   const { direct, sqsProxy } = await emulatorFixture(startElasticMq)
 
+  // Documented for SQS: Your plain SQS client handles a batch in parallel, or continues after a failure.
   test('stay in order when the consumer stops at the first failure, and do not when it continues', async () => {
     const queue = 'several.fifo'
     await direct.createQueue(queue)

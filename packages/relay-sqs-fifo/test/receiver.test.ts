@@ -147,6 +147,7 @@ describe('sqsFifoReceiver', async () => {
     ])
   })
 
+  // Documented for SQS: A consumer does not start on a standard queue, or on a queue with a redrive policy.
   test('refuses a queue that is not FIFO or has a redrive policy, and names the setting', async () => {
     await direct.client.send(new CreateQueueCommand({ QueueName: 'plain' }))
     await direct.createQueue('dead.fifo')

@@ -27,6 +27,7 @@ describe.skipIf(!available('kafka'))('events in flight to a Kafka cluster', () =
     for (const node of nodes) await node.stop()
   })
 
+  // Documented for Kafka: Only one replica has acknowledged an event.
   test.each<[Record<string, string>, string[]]>([
     [safe, []],
     [{ 'min.insync.replicas': '1' }, ['an acknowledgement can mean one replica']],
@@ -176,6 +177,7 @@ describe.skipIf(!available('kafka'))('events in flight to a Kafka cluster', () =
     expect(await fixture.count('attempts > 0')).toBe(0)
   }, 180_000)
 
+  // Documented for Kafka: You add partitions to a topic.
   test('stay in their partitions when some are added, if their number is pinned', async () => {
     await using fixture = await openKafkaFixture(nodes, { partitions: 3, metadataMaxAgeMs: 100 })
     await fixture.createTopic('grown', 3, safe)

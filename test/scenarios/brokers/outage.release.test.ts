@@ -41,6 +41,7 @@ const brokers: BrokerRow[] = [['redis', [kill, freeze]], kafka, ['rabbitmq', [ki
 
 // The run for the second client of Kafka is not about the other brokers.
 describe.each(clientName === 'kafkajs' ? brokers : [kafka])('events in flight to %s', (name, faults) => {
+  // Documented for RabbitMQ: RabbitMQ is killed seconds after a queue was declared.
   it.skipIf(!canStartBroker(name)).each(faults)(
     'survive an outage of the broker: none is lost or failed, each key stays in order, no attempt is spent: %o',
     async (breakIt) => {

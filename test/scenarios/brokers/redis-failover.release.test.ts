@@ -24,6 +24,7 @@ import {
 const soonMs = 8000
 
 describe.skipIf(!available('redis', { own: true }))('a failover of Redis', () => {
+  // Documented for Redis: Redis fails over to a replica.
   test('may lose events after the replica has been silent for 10 seconds; a replay of that window restores exactly those', {
     timeout: 90_000,
   }, async () => {
@@ -171,6 +172,7 @@ describe.skipIf(!available('redis', { own: true }))('a failover of Redis', () =>
     expect(await attempts(shop)).toBe(0)
   })
 
+  // Documented for Redis: Redis fails over to a replica.
   test('does not mark an event published that too few replicas have', async () => {
     const primary = await redis()
     const replication = await proxyTo(primary)

@@ -9,6 +9,7 @@ const shortMs = 200
 /** Calls of a publisher before, during and after a connection. */
 export const connectingCases: readonly CaseDefinition[] = [
   {
+    // If a publisher fails this case, a second connection opens and is never closed.
     name: 'connecting a connected publisher changes nothing',
     needs: [],
     async play({ publisher, run, publishAll, read, close, patienceMs }) {
@@ -21,6 +22,7 @@ export const connectingCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, the connection closes when an old timeout fires.
     name: 'aborting the signal of connect after it resolved has no effect',
     needs: [],
     async play({ subject, run, publishUntilAcknowledged, read, patienceMs, event }) {
@@ -40,6 +42,7 @@ export const connectingCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, a broker that is down at the start is never connected.
     name: 'connect settles when its signal aborts, and can be retried',
     needs: ['stall'],
     async play({ subject, run, read, during, patienceMs }) {
@@ -61,6 +64,7 @@ export const connectingCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, a check before the start throws, or passes.
     name: 'check answers without a connection, and is not ok',
     needs: [],
     async play({ subject, publisher, close }) {

@@ -31,6 +31,7 @@ const unusual: readonly [what: string, part: Partial<OutboxEvent>][] = [
 /** Content arrives unchanged. */
 export const contentCases: readonly CaseDefinition[] = [
   {
+    // If a publisher fails this case, payloads go through a text encoding.
     name: 'every byte of a payload arrives unchanged',
     needs: [],
     async play(fixture) {
@@ -45,6 +46,7 @@ export const contentCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, JSON is parsed and written again: 9007199254740993 becomes another number.
     name: 'text that a parser would change arrives byte for byte',
     needs: [],
     async play(fixture) {
@@ -55,6 +57,7 @@ export const contentCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, payloads are cut at a buffer size.
     name: 'a payload of 1 MB arrives complete',
     needs: [],
     exempts: ({ maxEventBytes }) =>
@@ -71,6 +74,7 @@ export const contentCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, a deletion arrives as an empty value.
     name: 'a tombstone, an empty payload and the text null stay distinct',
     needs: [],
     exempts: ({ tombstones }) => (tombstones ? undefined : 'the broker has no tombstones'),
@@ -82,6 +86,7 @@ export const contentCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, names change their case, or empty values vanish.
     name: 'headers arrive unchanged',
     needs: [],
     exempts: ({ headers }) => (headers ? undefined : 'the broker has no headers'),
@@ -97,6 +102,7 @@ export const contentCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, consumers cannot drop duplicates or tell keys apart.
     name: 'the identity of an event arrives unchanged',
     needs: [],
     async play(fixture) {
@@ -118,6 +124,7 @@ export const contentCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, the client throws at an odd header and the key is blocked forever.
     name: 'an unusual event arrives complete or fails permanently, as validate says',
     needs: [],
     async play(fixture) {
@@ -144,6 +151,7 @@ export const contentCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, duplicates are dropped by their content, so the events on, off and on lose the last one.
     name: 'events with equal content are all delivered',
     needs: [],
     async play({ event, publishAll, read }) {
@@ -153,6 +161,7 @@ export const contentCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, an operator's requeue is dropped silently.
     name: 'a requeued event is delivered again',
     needs: [],
     async play({ event, publishAll, read }) {

@@ -7,6 +7,7 @@ const failureKinds = ['rejected', 'permanent', 'transient', 'unavailable', 'unkn
 /** A publisher's description of itself, its outcomes and its broker. */
 export const descriptionCases: readonly CaseDefinition[] = [
   {
+    // If a publisher fails this case, the relay computes run sizes and duplicates from wrong values.
     name: 'a publisher has valid capabilities',
     needs: [],
     async play({ publisher }) {
@@ -39,6 +40,7 @@ export const descriptionCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, a retry goes to another destination, past its breaker.
     name: 'the destination of an event is pure and does not depend on its attempts',
     needs: [],
     async play({ publisher, subject, event }) {
@@ -55,6 +57,7 @@ export const descriptionCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, the relay cannot tell a short run from a bug.
     name: 'a result names a failure exactly when it acknowledges less than the batch',
     needs: [],
     async play({ publish, publisher, run, event }) {
@@ -67,6 +70,7 @@ export const descriptionCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, a proof of order reads the wrong destination.
     name: 'a receipt names the destination of its event',
     needs: [],
     async play({ publish, publisher, run }) {
@@ -83,6 +87,7 @@ export const descriptionCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, a start-up check passes with a wrongly configured queue.
     name: 'check reports unsafe settings with their fixes, and is not ok if one is an error',
     needs: [],
     async play({ publisher }) {

@@ -4,6 +4,7 @@ import { equal, expect, idsOf, why } from '../case-fixture.ts'
 /** Promises between destinations, and about one that is unavailable alone. */
 export const destinationCases: readonly CaseDefinition[] = [
   {
+    // If a publisher fails this case, total ordering sends everything to the topic of the first event.
     name: 'a batch over several topics arrives complete, each topic in order',
     needs: [],
     exempts: ({ maxRun }) => (maxRun < 6 ? `maxRun is ${String(maxRun)}` : undefined),
@@ -19,6 +20,7 @@ export const destinationCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, one missing queue stops the whole broker, or is never retried.
     name: 'an unavailable destination does not affect others, and recovers',
     needs: ['withholdTopic'],
     async play(fixture) {
@@ -48,6 +50,7 @@ export const destinationCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, a declared capability does not hold.
     name: 'with total order, runs of different keys arrive in one order',
     needs: [],
     exempts: ({ order }) => (order === 'total' ? undefined : 'its order is that of each key'),
@@ -58,6 +61,7 @@ export const destinationCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, the relay relies on a deduplication window that does not exist.
     name: 'a broker with deduplication drops duplicates',
     needs: [],
     exempts: ({ dedupe }) => (dedupe.by === 'broker' ? undefined : 'the broker drops none'),

@@ -8,6 +8,8 @@ const inFlightMs = 200
 /** Promises when it is unknown whether the broker stored an event. */
 export const doubtCases: readonly CaseDefinition[] = [
   {
+    // If a publisher fails this case, a retry has another id, and consumers cannot drop the duplicate.
+    // Documented for HTTP: A retry cannot look like a new event.
     name: 'a retry after a lost acknowledgement keeps order and identity',
     needs: ['loseAcknowledgements'],
     async play(fixture) {
@@ -37,6 +39,7 @@ export const doubtCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, events are sent after the relay has given the key away.
     name: 'a publish call with an aborted signal sends nothing',
     needs: [],
     async play({ run, publish, publishAll, readLater }) {
@@ -48,6 +51,7 @@ export const doubtCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, a silent broker hangs the relay, or loses events.
     name: 'a publish call settles soon after its signal aborts, and acknowledges only what the broker did',
     needs: ['stall'],
     async play({ event, publish, during, patienceMs }) {
@@ -64,6 +68,7 @@ export const doubtCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, the process must be restarted after every outage.
     name: 'publishing recovers automatically when the broker answers again',
     needs: ['stall'],
     async play(fixture) {
@@ -73,6 +78,8 @@ export const doubtCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, the client sends an old event when the broker is back.
+    // Documented for RabbitMQ: A replaced connection cannot write late.
     name: 'a publish call that timed out does not arrive after its successors',
     needs: ['stall'],
     exempts: ({ fence }) => (fence === 'none' ? 'its fence is none' : undefined),

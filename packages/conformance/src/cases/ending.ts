@@ -6,6 +6,7 @@ import { equal, expect, idsOf, why, within } from '../case-fixture.ts'
 /** How a publisher starts and ends. */
 export const endingCases: readonly CaseDefinition[] = [
   {
+    // If a publisher fails this case, the relay starts without a connection.
     name: 'connect rejects when the broker cannot be reached',
     needs: ['createUnreachablePublisher'],
     async play({ subject, patienceMs }) {
@@ -23,6 +24,7 @@ export const endingCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, an exception makes the outcome of the whole run unknown.
     name: 'publish reports failures and never rejects, in any state',
     needs: [],
     async play({ subject, publisher, event, publish, close }) {
@@ -35,6 +37,7 @@ export const endingCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, events arrive when another relay already has the key.
     name: 'nothing arrives once close has resolved',
     needs: [],
     async play({ publisher, run, publish, close, read, readLater, patienceMs }) {
@@ -61,6 +64,7 @@ export const endingCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, a relay cannot replace a stuck publisher.
     name: 'close resolves although the broker does not answer',
     needs: ['stall'],
     async play({ event, publish, close, during, patienceMs }) {
@@ -73,6 +77,7 @@ export const endingCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, shutdown fails half way.
     name: 'close can be called twice, even without a connection',
     needs: [],
     async play({ subject, close }) {
@@ -84,6 +89,7 @@ export const endingCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, only a new process can replace a stuck connection.
     name: 'a closed publisher can be connected again',
     needs: [],
     async play({ publisher, run, publishAll, read, patienceMs }) {

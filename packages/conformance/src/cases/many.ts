@@ -9,6 +9,7 @@ const hasMany = (publisher: Publisher): boolean => publisher.many?.replaces === 
 /** Promises of a publisher that takes many batches in one call. */
 export const manyCases: readonly CaseDefinition[] = [
   {
+    // If a publisher fails this case, an answer is counted for another key.
     name: 'many answers each batch once, and each key arrives in order',
     needs: [],
     appliesTo: hasMany,
@@ -27,6 +28,7 @@ export const manyCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, one bad event costs other keys an attempt.
     name: 'many answers the other batches when one is refused',
     needs: ['poison'],
     appliesTo: hasMany,
@@ -43,6 +45,7 @@ export const manyCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, one slow key delays all that began with it.
     name: 'many answers a batch while another hangs, and all soon after its signal aborts',
     needs: ['stall'],
     appliesTo: (publisher) => hasMany(publisher) && publisher.capabilities.maxEventBytes <= largestChecked,
@@ -66,6 +69,7 @@ export const manyCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, the timeout of one key ends the calls of others.
     name: 'the signal of an answered call of many does not affect later calls',
     needs: [],
     appliesTo: hasMany,

@@ -4,6 +4,7 @@ import { equal, expect, idsOf, why } from '../case-fixture.ts'
 /** Events of one lane stay in order, and lanes do not affect each other. */
 export const orderCases: readonly CaseDefinition[] = [
   {
+    // If a publisher fails this case, batches are split and sent in parallel.
     name: 'the largest batch arrives complete and in order',
     needs: [],
     async play({ publisher, run, publishAll, read }) {
@@ -14,6 +15,7 @@ export const orderCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, a call resolves before its events have their place.
     name: 'batches published in sequence arrive in order',
     needs: [],
     async play({ publisher, run, publishAll, read }) {
@@ -23,6 +25,8 @@ export const orderCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, concurrent calls share state.
+    // Documented for HTTP: Requests of one key do not race each other.
     name: 'keys published in parallel arrive complete, each in order',
     needs: [],
     async play({ publisher, run, publishAll, read }) {
@@ -44,6 +48,7 @@ export const orderCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, one bad event is taken for an outage.
     name: 'a refused event blocks no other key',
     needs: ['poison'],
     async play({ subject, event, run, publish, read }) {

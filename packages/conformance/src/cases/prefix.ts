@@ -16,6 +16,7 @@ export const prefixCases: readonly CaseDefinition[] = [
     ] as const
   ).map(
     ([where, index]): CaseDefinition => ({
+      // If a publisher fails these cases, it skips the head of a key, lets later events overtake it, or acknowledges the whole batch.
       name: `a refused event ${where} of a batch stops it there`,
       needs: ['poison'],
       exempts: ({ maxRun }) => (maxRun < runLength ? `maxRun is ${String(maxRun)}` : undefined),
@@ -30,6 +31,7 @@ export const prefixCases: readonly CaseDefinition[] = [
     }),
   ),
   {
+    // If a publisher fails this case, total ordering is grouped by topic and loses its order.
     name: 'a refused event stops its batch at every destination',
     needs: ['poison'],
     exempts: ({ maxRun }) => (maxRun < runLength ? `maxRun is ${String(maxRun)}` : undefined),
@@ -45,6 +47,7 @@ export const prefixCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, the wrong breaker opens.
     name: 'a failure names the destination of the refused event',
     needs: ['poison'],
     async play({ subject, publisher, event, publish }) {
@@ -58,6 +61,7 @@ export const prefixCases: readonly CaseDefinition[] = [
     },
   },
   {
+    // If a publisher fails this case, an event that is too large blocks its key forever.
     name: 'an event above maxEventBytes fails permanently, and stops its batch there',
     needs: [],
     exempts: ({ maxEventBytes, maxRun }) => {

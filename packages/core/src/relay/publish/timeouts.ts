@@ -5,6 +5,24 @@ import { wholePublisher } from '../schedule/breaker.ts'
 import { DeadlineError, type Deadlines } from './deadlines.ts'
 import type { Outcome } from './outcome.ts'
 
+// A publish call can time out because of its event, because the broker is down, or because it waited behind other calls. Only the
+// first cause should use up the event's attempts.
+//
+// The first timeout of an event counts no attempt. The relay then retries the event without the rest of its batch, and at the same time
+// asks the publisher whether the destination answers. If the retry times out too, although that answer came in the first half of the
+// call, the relay counts an attempt. So an event that always times out fails after `maxAttempts`, even on a topic without other traffic.
+// A destination can answer reads while every write hangs. So an answer to a read counts only if no other event has timed out since the
+// destination's last acknowledgement.
+//
+// On a slow network, calls queue up until the last calls time out. The relay recognises such a queue by two signs: earlier calls took
+// more than half of the timeout, and no later call overtook them. It then counts no attempt. It also limits the events in flight to half
+// of the number that the broker acknowledged during the timeout, and doubles that limit again while calls hardly wait. A publisher with
+// several independent connections can hide the queue, because the calls on one connection overtake the calls on another.
+//
+// Calls also queue up behind a call that hangs. If no later call overtakes them, only the first call can use up an attempt. An adapter may
+// put several calls into one request, and then the first call is not always the cause. The relay waits a random time before each retry,
+// which separates such calls.
+
 /** Distinguishes an event that always times out from an outage, which looks the same to a publish call. */
 export interface Timeouts {
   /** Makes the call for an event that timed out before, and asks at the same time whether its destination answers. */
