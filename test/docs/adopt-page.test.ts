@@ -1,9 +1,7 @@
-import { createOutbox, fromPg, readJson } from '@inorder/core'
+import { readJson } from '@inorder/core'
 import { freshDatabase } from '@inorder/harness'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
-import pg from 'pg'
-import { expect, onTestFinished, test } from 'vitest'
-import { addItem } from '../../docs/samples/how-to/switch-producer.ts'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { printedPage } from './printed-page.ts'
 
 interface Change {
@@ -17,15 +15,15 @@ const [createSwitch = '', turnOn = ''] = [...steps.matchAll(/`((?:create table|u
 )
 
 test('a producer that switches under traffic sends each change once, and never sends one directly after it has enqueued one', async () => {
-  const pool = new pg.Pool({ connectionString: await freshDatabase(), max: 16 })
-  onTestFinished(() => pool.end())
-  await using outbox = createOutbox({ client: fromPg(pool) })
+  vi.stubEnv('DATABASE_URL', await freshDatabase())
+  const sample = import('../../docs/samples/how-to/switch-producer.ts')
+  const { addItem, outbox, pool } = await sample.finally(() => vi.unstubAllEnvs())
+  onTestFinished(() => outbox.close().then(() => pool.end()))
   await outbox.migrate()
   await pool.query(`create table orders (id int primary key, items int); insert into orders values (7, 0)`)
   await pool.query(createSwitch)
   const direct: number[] = []
-  const request = (): Promise<void> =>
-    addItem(outbox, async (_, change) => void direct.push((change as Change).items), 7)
+  const request = (): Promise<void> => addItem(7, async (_, change) => void direct.push((change as Change).items))
   const requests = (): Promise<unknown> => Promise.all(Array.from({ length: 8 }, request))
 
   await requests()
