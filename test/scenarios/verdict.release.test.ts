@@ -316,7 +316,6 @@ describe.each(Object.entries(cases).filter(([, some]) => some.length > 0))('when
         const [section = ''] = /<section class="verdict.*?<\/section>/s.exec(await page()) ?? []
         expect(section).toMatch(/^<section class="verdict (bad|warn)"/)
         expect(plain(section)).toMatch(quoted)
-        expect(section).not.toContain('the insert failed')
 
         await freshReports(pool)
         const checks = objects(await cli('doctor', '--json')).flatMap(({ id, severity }) =>

@@ -71,26 +71,26 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
     },
     'the neighbours of an event': {
       statement: ({ lanes }) => lineFactsStatement(names)({ lane: one(lanes, '1'), id: '9000000000', topic: 'orders' }),
-      expected: { indexes: { e: 'lane' }, buffers: pages({ scans: 1, rows: maxBefore }) },
+      expected: { indexes: { e: 'lane', asked: 'events_pkey' }, buffers: pages({ scans: 1, rows: maxBefore }) },
     },
     'blocked lanes': {
       statement: () => stoppedLanesStatement(names)(null, listed),
       expected: {
-        indexes: { held: 'held', retrying: 'retried', behind: 'lane' },
+        indexes: { held: 'held', retrying: 'retried', head: 'events_pkey', behind: 'lane' },
         buffers: pages({ scans: 2 + 2 * listed, rows: 2 * listed + 2 * listed }),
       },
     },
     'blocked lanes of a topic': {
       statement: () => stoppedLanesStatement(names)('orders', listed),
       expected: {
-        indexes: { held: 'held', retrying: 'retried', behind: 'lane' },
+        indexes: { held: 'held', retrying: 'retried', head: 'events_pkey', behind: 'lane' },
         buffers: pages({ scans: 2 + 2 * listed, rows: 2 * looked + 2 * listed }),
       },
     },
     'causes of blocked keys, live relays and who holds back vacuum': {
       statement: () => vitalsStatement(names),
       expected: {
-        indexes: { held: 'held', retrying: 'retried', paused: 'lane' },
+        indexes: { held: 'held', retrying: 'retried', reported: 'events_pkey', paused: 'lane' },
         buffers: pages({ scans: 2 + 100, rows: 2 * lookedAtForBacklog + 100 }),
       },
     },
