@@ -97,7 +97,7 @@ const previews: Readonly<Record<string, RegExp>> = {
   resume: /would be resumed/,
   repair: /\b2 events/,
 }
-const nameOf = (hint: string): string => hint.split(' ')[1] ?? ''
+const nameOf = (hint: string): string => hint.split(' ')[2] ?? ''
 const isAction = (hint: string): boolean => nameOf(hint) in previews
 
 describe.skipIf(!available('redis', { own: true })).each(incidents.map((each) => [each.name, each] as const))(
