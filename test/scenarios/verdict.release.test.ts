@@ -316,6 +316,8 @@ describe.each(Object.entries(cases).filter(([, some]) => some.length > 0))('when
         const [section = ''] = /<section class="verdict.*?<\/section>/s.exec(await page()) ?? []
         expect(section).toMatch(/^<section class="verdict (bad|warn)"/)
         expect(plain(section)).toMatch(quoted)
+        // The outer message appears exactly where its cause does.
+        expect(section.includes('the insert failed')).toBe(section.includes('the address is missing'))
 
         await freshReports(pool)
         const checks = objects(await cli('doctor', '--json')).flatMap(({ id, severity }) =>
