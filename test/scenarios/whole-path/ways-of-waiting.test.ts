@@ -178,7 +178,7 @@ it('a late consumer has a card without a button, and its backfill is no alarm un
   await shop.insert(1500, { status: `'published'`, published_at: 'now()', type: `'placed'` })
   await cli('pause', '--topic', 'orders', '--reason', 'a test', '--yes')
   expect((await backfill(...reset)).code).toBe(0)
-  // The copies have waited for ten minutes. With the dashboard's limit, some of them are counted and the others are only sighted.
+  // The copies have waited for ten minutes. The dashboard counts only the copies within its limit, and knows only the oldest of the rest.
   await billing.pool.query(`update inbox_billing.events set ready_at = now() - interval '10 min'`)
   await cli('resume', '--topic', 'orders', '--yes')
   await expect.poll(() => billing.effects(), patience).toHaveLength(1)

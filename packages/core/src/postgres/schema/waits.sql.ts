@@ -21,7 +21,7 @@ export const uncountedIdsSql = (names: Names): string =>
 export const lastErrorSql = (names: Names): string => `coalesce(case when e.status = 'pending'
     then (select jsonb_object_agg(entry ->> 'id', entry -> 'cause') from ${reportedSql(names, 'uncounted')}) ->> e.id::text end, e.last_error)`
 
-/** Whether the event has no handler in the replica which owns its key. The rule is that of `lacksHandler`. */
+/** Whether the event has no handler in the replica which owns its key. `lacksHandler` has the same rule in TypeScript. */
 export function isUnknownToOwnerSql(names: Names): string {
   return `(e.${isEventSql} and e.topic <> '${ignoredTopic}' and (
     select handlers ? owner and coalesce(handlers #> array[owner, e.type], handlers #> array[owner, e.topic], 'false') = 'false' from (select
@@ -54,7 +54,7 @@ function waitsForCopiesSql(names: Names): string {
 export const waitColumns = ({ hasStarts }: RowSource): string =>
   hasStarts === true ? 'type, event_id, outbox_id, origin, came_by' : 'type'
 
-/** What a replica waits for before it gives the event to a handler, as a `WaitsFor` or null. The order is that of `Handling`. */
+/** What a replica waits for before it gives the event to a handler, as a `WaitsFor` or null. `Handling` checks the three waits in the same order. */
 export function waitsForSql(names: Names, { isInbox, hasStarts }: RowSource): string {
   if (isInbox !== true) return 'null::text'
   const when = (condition: string, reason: WaitsFor): string => `when ${condition} then '${reason}'`
