@@ -42,8 +42,12 @@ export interface Progress extends Shares {
 
 /** The relays must deliver this share of what the plain loop delivers. */
 const leastShareOfPlainLoop = 0.7
-/** With a lower load, or a plain loop that delivers a smaller share of it, the comparison would be too easy to pass. */
+/** With a lower load, the comparison would be too easy to pass. */
 const leastEventsPerSecond = 5
+/**
+ * A plain loop that delivers a smaller share of the written events counts as if it had delivered this share. So a plain loop that a busy
+ * machine has starved neither makes the comparison too easy to pass, nor fails a run in which Inorder did well.
+ */
 const leastShareOfWritten = 0.6
 
 type Finding = readonly [isFound: boolean, text: string]
@@ -71,13 +75,15 @@ export function judgeShares(evidence: Deliveries, side = 'the relays'): Shares {
     ).size
   const [written, byRelays, byPlainLoop] = [events.size, count(evidence.byRelays), count(evidence.byPlainLoop)]
   const ms = msBetween(evidence.from, evidence.until)
+  const expected = Math.max(byPlainLoop, Math.ceil(leastShareOfWritten * written))
+  const measure =
+    expected > byPlainLoop ? `the ${expected} that a plain loop should deliver` : `the plain loop's ${byPlainLoop}`
   const broken = textsOf([
     [
-      byRelays < leastShareOfPlainLoop * byPlainLoop,
-      `${side} delivered ${byRelays} events, which is less than ${leastShareOfPlainLoop} of the plain loop's ${byPlainLoop}`,
+      byRelays < leastShareOfPlainLoop * expected,
+      `${side} delivered ${byRelays} events, which is less than ${leastShareOfPlainLoop} of ${measure}`,
     ],
     [written < (leastEventsPerSecond * ms) / 1000, `only ${written} events were written in ${ms} ms`],
-    [byPlainLoop < leastShareOfWritten * written, `the plain loop delivered only ${byPlainLoop} of ${written} events`],
   ])
   return { written, byRelays, byPlainLoop, broken }
 }

@@ -36,6 +36,10 @@ describe('the judge of progress', () => {
     })
   })
 
+  test('accepts relays that do well beside a plain loop that a busy machine has starved', () => {
+    expect(judgeProgress({ ...good, byRelays: delivered(65), byPlainLoop: delivered(47) }).broken).toEqual([])
+  })
+
   test.each<[string, Partial<ProgressEvidence>, string]>([
     ['relays that deliver too little', { byRelays: delivered(62) }, tooFew],
     ['relays that catch up only after the slowness', { byRelays: [...delivered(62), ...delivered(100, 21)] }, tooFew],
@@ -48,9 +52,9 @@ describe('the judge of progress', () => {
     ['a slowness that counts as a crash', { crashes: 85 }, 'slots counted 85 crashes'],
     ['a run without load', { bookings: [] }, 'only 0 events were written in 10000 ms'],
     [
-      'a plain loop that delivers next to nothing',
-      { byRelays: delivered(5), byPlainLoop: delivered(5) },
-      'the plain loop delivered only 5 of 100 events',
+      'relays that only beat a plain loop which delivers next to nothing',
+      { byRelays: delivered(41), byPlainLoop: delivered(5) },
+      'the relays delivered 41 events, which is less than 0.7 of the 60 that a plain loop should deliver',
     ],
     [
       'a slowness that did not take place',
