@@ -13,6 +13,18 @@ import { fill } from './fill.ts'
 import { type BenchmarkServer, openClient, startBenchmarkServer } from './server.ts'
 import { median, medianRatio } from './statistics.ts'
 
+// A table of accounts is copied from one database to another on the same server, with 1,000,000 rows (`--rows`) and with a tenth of them. Each copy
+// has its own process and an empty target, and the table shows the median of the repetitions.
+//
+// - The plain loop runs the backfill's query with a cursor, and inserts each 2,000 rows with one statement into a table with a primary key. It
+//   commits each batch.
+// - The backfill from the query is timed in two parts. The check lasts from the call of `backfillConsumer` until a replica has validated every
+//   payload with a schema of zod. The copy lasts from then to the commit. The consumer's handlers are paused, because they are not measured.
+// - The backfill from the outbox copies as many published events with the same payloads. It also copies their ids, times and headers. The inbox has
+//   no discarded or erased events, which would make the copy look up each event.
+// - The target of both copies is three times the time of the plain loop.
+// - The heap is sampled after a garbage collection in every tenth batch. It should be no larger with all rows than with a tenth.
+
 const ways = ['plain loop', 'backfill from a query', 'backfill from the outbox'] as const
 const events = defineEvents(
   { opened: { schema: z.object({ id: z.int(), owner: z.string(), balance: z.int() }), key: ({ id }) => id } },

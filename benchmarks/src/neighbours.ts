@@ -6,6 +6,25 @@ import { openClient, startBenchmarkServer } from './server.ts'
 import { percentile } from './statistics.ts'
 import type { Table } from './table.ts'
 
+// This benchmark checks that a topic in trouble, the *neighbour*, does not slow a healthy topic. One relay with default options serves both. Each
+// gets 200 new events a second, and the neighbour also starts with a backlog. Latency runs from the commit to the publish call.
+//
+// - `dead`: an unavailable topic, once with 300,000 keys and once with 1,000,000.
+// - `slow small`: 100 destinations that take 3 to 4 seconds for each call, with 400,000 keys, which is more than a relay keeps in memory.
+// - `slow large`: the same destinations with 40,000 events of 100 KB, which is more bytes than a relay keeps in memory.
+// - `paused`: 5,000 paused keys with 10 events each.
+//
+// - Each case starts a new relay, which must first scan the backlog. This start has its own table, and ends when no poll has reached its row limit
+//   for 3 seconds. The run fails if the start takes longer than `--deadline-seconds`.
+// - Latency is then measured for `--seconds`. The target is a p99 of at most twice the p99 without a neighbour. That baseline is measured half before
+//   and half after the other cases.
+// - The run fails if an event of the healthy topic is still missing 5 seconds after the last commit.
+// - The heap is sampled every 20 ms, and should stay under 300 MB. After garbage collection, it should be no larger with 1,000,000 keys than with
+//   300,000. Payloads are outside the heap, and appear only in the column *process MB*.
+//
+// `--rows` replaces the 1,000,000 keys, and scales the other backlogs in proportion. For a short trial, run `npm run bench -- neighbours --rows 50000
+// --seconds 4 --only dead,paused`.
+
 export const neighbours: Benchmark = {
   name: 'neighbours',
   about: 'latency of a healthy topic, and heap, next to a dead topic, slow destinations and paused keys',

@@ -14,6 +14,10 @@ import {
 } from './server.ts'
 import { mean, meanRatio } from './statistics.ts'
 
+// This benchmark measures what the optional index for keys costs a relay. Two outboxes have the same 100,000 published events, and only one has the
+// index. In alternating turns, a relay publishes 10,000 new events (`--rows`) of 300 bytes from each outbox to a publisher that does nothing. Every
+// turn begins with a checkpoint, so the WAL includes the full pages that follow a checkpoint.
+
 const historyRows = 100_000
 const payload = `jsonb_build_object('text', repeat('x', 288))::text`
 

@@ -12,6 +12,14 @@ import { type Size, sizes, smallSize, namesAtSize, wantedAtSize } from './pipeli
 import { startBenchmarkServer } from './server.ts'
 import { mean, meanRatio } from './statistics.ts'
 
+// Three kinds of parts run only if `--only` names them, and have payloads of 200 bytes:
+//
+// - `one key` is the relay with a single key, on each broker. On RabbitMQ and SQS, the adapter waits for each acknowledgement, so that a refused
+//   event is never overtaken. The hand-written code does not wait.
+// - `memory` is the most memory in heap and buffers, after a garbage collection every 500 ms. It is measured again with ten times the backlog, for
+//   which the consumer may need a tenth more.
+// - `restart` is the longest time from a broker's return to the first published event, after the broker was killed (SQS: frozen) for 3 seconds.
+
 const kinds = ['redis', 'kafka', 'rabbitmq'] as const
 /** The rates of an emulator say little about Amazon's service, so SQS has no target, and only its relay is measured. */
 const allKinds = [...kinds, 'sqs'] as const

@@ -4,6 +4,19 @@ import { type Figure, rounded } from './figure.ts'
 import { measureWaits, piles, type Waits } from './restart/measure.ts'
 import { startBenchmarkServer } from './server.ts'
 
+// This benchmark starts one relay or one consumer with default options beside a pile of 1,000,000 events in 50,000 blocked keys, and again beside a
+// tenth of that pile. `--rows` sets the size of the pile, `--only` takes `relay` or `consumer`, and `--also` adds another checkout.
+//
+// - Before the start, the service writes the traffic of a stop of 10 seconds: 200 events of healthy keys among 1,800 events of blocked keys. The same
+//   traffic continues after the start, for at least `--seconds`.
+// - A consumer gets that traffic through a relay and Redis, so its new events also wait for the messages from during its stop.
+// - One further healthy event lies in the middle of the pile.
+// - A wait ends with the publish call or the handler. It begins with the commit, or with the call of `start` if that is later. The table has the
+//   longest wait of all events in all repetitions.
+// - The targets are 1 second for an event that is written after the start, and 5 seconds for an event from during the stop.
+// - A consumer's new event waits while the consumer opens its connections, and works through the 2,000 messages from during its stop. That work needs
+//   both cores, so the wait follows the speed of the machine.
+
 const fullSize = 1_000_000
 
 export const restart: Benchmark = {

@@ -4,6 +4,18 @@ import { startBenchmarkServer } from './server.ts'
 import { percentile } from './statistics.ts'
 import { type Measured, measure, type Run, transactionsPerSecond } from './webhooks/measure.ts'
 
+// One relay with default options sends webhooks to 1,000 endpoints, which listen on local ports in another process. The relay looks up each endpoint
+// in a table, as the guide to webhooks shows. A service commits 100 transactions a second, each with two events of one key. Latency runs from the
+// commit until the request arrives.
+//
+// - 100 endpoints are faulty: 34 never answer, 33 answer with status 500, and 33 answer with status 429 and `Retry-After: 2`. Each starts with a
+//   backlog of 100 events in 20 keys, and keeps getting new events.
+// - Only the 900 healthy endpoints are measured. The target is a p99 of at most twice the p99 without faulty endpoints. That baseline is measured
+//   half before and half after the run with faults.
+// - The first 10 seconds have their own column, because the relay opens its connections during that time.
+// - The run fails if an event arrives before the previous event of its key was accepted. It also fails if a healthy endpoint still lacks an event 5
+//   seconds after the last commit.
+
 const p99 = (latencies: readonly number[]): number => percentile(latencies, 0.99)
 
 export const webhooks: Benchmark = {

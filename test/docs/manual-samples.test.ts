@@ -66,7 +66,11 @@ async function shop() {
 const [enqueueSql = '', triggerSql = ''] = publish.section('From SQL and other languages').blocks('sql')
 
 test('a field for a Temporal.Instant reaches the handler with its microseconds, from enqueue and from SQL', async () => {
-  const instant = await run<z.ZodType>(publish.section('What a payload can contain').blocks('ts'), { z }, 'instant')
+  const instant = await run<z.ZodType>(
+    printedPage('docs/reference/messages.md').section('Values of Temporal').blocks('ts'),
+    { z },
+    'instant',
+  )
   const typed = defineEvents({ paid: { schema: z.object({ at: instant }), key: () => '7' } }, { topic: 'orders' })
   const order = await shop()
   const outbox = order.open({ events: typed })

@@ -74,8 +74,10 @@ test('the docs have pages with samples', () => {
   expect(pages.flatMap(blocksOf).filter(({ file }) => file !== undefined).length).toBeGreaterThan(30)
 })
 
-test('every sample is shown on a page', () => {
+test('every sample is shown on a page, or a page links to it', () => {
   const shown = new Set(pages.flatMap(blocksOf).map(({ file }) => file))
+  for (const page of pages)
+    for (const [, path] of read(docs, page).matchAll(/\]\([./]+(samples\/[^)]+)\)/g)) shown.add(`docs/${path}`)
   const samples = readdirSync(join(docs, 'samples'), { recursive: true, encoding: 'utf8' })
     .map((path) => `docs/samples/${path.replaceAll('\\', '/')}`)
     .filter((path) => /\.(ts|sql)$/.test(path))

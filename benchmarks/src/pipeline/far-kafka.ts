@@ -12,6 +12,17 @@ import type { Step } from './orders.ts'
 import { payloadsOf } from './payloads.ts'
 import { entriesOf, quietServer, readSteps } from './shares.ts'
 
+// One Kafka broker leads all 24 partitions of a topic, and its clients delay everything that they receive from it by 10 ms. In each turn, 60 events
+// (`--rows`) of 200 bytes go to that topic. They have 48 new keys, so they reach most partitions.
+//
+// - Inorder enqueues the events in one transaction, next to a running relay with default options and the client kafkajs. The clock runs from just
+//   before the commit until Kafka has acknowledged the last event. PostgreSQL has no delay, and has the settings of the stages in `shares.ts`.
+// - The hand-written code passes the same events to one `send` of an idempotent kafkajs producer. It has them in memory, and uses no database.
+// - Each implementation has its own process and topic. They take turns for half of `--seconds`, and swap places in every round. The first third of
+//   the rounds is a warm-up. At the end, both topics are read to check that every event is there and in order.
+// - `ratio` is Inorder's time divided by the hand-written time, as the geometric mean of the rounds, and its target is at most 4. `±` is twice its
+//   standard error. If the ratio misses its target by less than that figure, the run still passes.
+
 const program = new URL('far-kafka-process.ts', import.meta.url)
 
 const delayMs = 10

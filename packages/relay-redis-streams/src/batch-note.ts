@@ -5,8 +5,8 @@
  *   the stream does not show it either.
  * - STATE becomes `shared` when a replica takes the batch over. The next replica then waits until the note is 3 seconds old, so that a
  *   slow database does not get the same batch from every replica.
- * - Inorder itself has moved the group from OWN to LAST. So if the group stands after LAST, someone else has moved it. Version 0.3
- *   writes neither, and ignores both.
+ * - Inorder itself has moved the group from OWN to LAST. So if the group stands after LAST, someone else has moved it. The oldest
+ *   format of the note, which Redis can still have, ends after STATE.
  *
  * `ownFrom` returns the id after which only Inorder has moved the group. Without a note, nothing proves that of any entry.
  */

@@ -59,7 +59,7 @@ export interface VisitedGroup {
   readonly delivered: string
   /** After this id, only Inorder has moved the group. */
   readonly ownFrom: string
-  /** If version 0.3 has taken the latest batch, only the first id of that batch is known. */
+  /** If the note of the latest batch has the oldest format, only the first id of that batch is known. */
   readonly olderBatch: string | undefined
   readonly replicas: readonly { readonly id: string; readonly idleMs: number }[]
 }

@@ -95,14 +95,18 @@ async function storeIdsWithPlainSql(shop: Shop): Promise<string> {
   return insert
 }
 
-const consumerProgram = `import { fromPg } from '@inorder/core'
+/** This consumer follows "Replace the loop with a consumer" in adopt.md, so it keeps the loop's check for duplicates. */
+const consumerProgram = `import { createInbox, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import pg from 'pg'
 import { receiver } from './adapter-page.ts'
 import { handle } from './billing.ts'
 
 const client = fromPg(new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 }))
-const handlers = { 'order.placed': (event, { tx }) => handle(event, tx) }
+const ids = createInbox({ client })
+const handlers = {
+  'order.placed': (event, { tx }) => ids.processOnce(tx, { consumer: 'billing', eventId: event.eventId }, () => handle(event, tx)),
+}
 const billing = createConsumer({ name: 'billing', client, receiver, handlers, otherwise: null, startAt: 'oldest' })
 await billing.migrate()
 await billing.start()`
@@ -311,11 +315,16 @@ describe.each(Object.keys(brokers) as BrokerName[])('on %s', { timeout: 240_000 
       })
     }
 
-    test("the receiver of the adapter's page takes over from the loop, and gets each event", async () => {
+    test('a consumer that replaces the loop in a backlog applies each event once and in order, also after a replay', async () => {
+      const [traffic, loop, since] = [createTraffic(shop), supervise(shop), new Date()]
+      await traffic.write(40)
+      await traffic.untilApplied(30)
+      await loop.stop()
+      await traffic.write(8)
       writeFileSync(join(shop.folder, 'consumer.ts'), consumerProgram)
       shop.startBilling('consumer.ts')
-      const traffic = createTraffic(shop)
-      await traffic.write(4)
+      await traffic.expectOnceAndInOrder()
+      await replayAsPrinted(shop, since)
       await traffic.expectOnceAndInOrder()
     })
   })

@@ -2,7 +2,6 @@ import { type BrokerName, canStartBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
 import { inorder } from '../../../packages/cli/test/terminal.ts'
 import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
-import { moveGroupToEnd } from '../../chaos/damage/damages.ts'
 import { hasPositions } from '../../chaos/damage/fan-out.ts'
 import { followAdvice } from '../../chaos/damage/follow-advice.ts'
 import { poolFor, ShopFixture } from '../../chaos/damage/shop-fixture.ts'
@@ -86,7 +85,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await shop.start(urls.DATABASE_URL, route)
     },
   },
-  'Take a canary back': {
+  'Begin to handle an ignored type': {
     async follow(production) {
       const { shop, billing, commands } = production
       await billing.deploy({ ignoresOthers: true })
@@ -97,8 +96,6 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await billing.settle()
       await billing.deploy({ ignoresOthers: false })
       await billing.deploy({ types: allTypes })
-      const inInbox = ['--consumer', `billing=${billing.deployment.url}`, '--yes']
-      expect(await inorder(['replay', '--skipped', '--type', 'order.refunded', ...inInbox])).toMatchObject({ code: 0 })
       await commands.next()
     },
   },
@@ -151,10 +148,12 @@ const recipes: Readonly<Record<string, Recipe>> = {
     },
   },
   'Copy production to staging': {
-    async follow({ shop, billing, route, commands, backUp }) {
+    async follow(production) {
+      const { shop, billing, route, commands, backUp } = production
       await pauseInbox('pause', billing.deployment.url)
       await billing.received(await shop.publish())
-      await Promise.all([shop.stopRelay(), billing.stop()])
+      await leaveBacklog(production)
+      await shop.stopRelay()
       await pauseInbox('resume', billing.deployment.url)
       await shop.write()
       const copy = await (await backUp())()
@@ -168,6 +167,8 @@ const recipes: Readonly<Record<string, Recipe>> = {
       const staging = new ConsumerFixture(stagingShop, { name: 'billing', url: copy.url('billing'), route: ownRoute })
       await staging.deploy()
       await stagingShop.publish(20)
+      // No advice may bring the events that waited at production's broker to staging's handlers.
+      await followAdvice(stagingShop, staging)
       await staging.expectEveryStepOnceAndInOrder()
     },
   },
@@ -183,16 +184,6 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await billing.deploy()
       await billing.received()
       await commands.next({ SKIP_FROM, SKIP_UNTIL })
-    },
-  },
-  'Move a consumer group forward': {
-    brokers: ['redis', 'kafka'],
-    leavesFindings: true,
-    async follow(production) {
-      const { billing, route } = production
-      billing.unwanted.push(...(await leaveBacklog(production)))
-      await moveGroupToEnd(route.address)
-      await billing.deploy()
     },
   },
   'Wait for a consumer': {

@@ -3,7 +3,7 @@ import { consume, event, type OpenLibrary, openShop } from '../postgres/clients/
 import { countRoundTrips, type RoundTripCounter } from './count-round-trips.ts'
 import budgets from './round-trips.json' with { type: 'json' }
 
-/** Hand-written code takes 4 round trips as a writer, and 4 as a handler. docs/reference/database.md shows these budgets. */
+/** Hand-written code takes 4 round trips as a writer, and 4 as a handler. The budgets count from `BEGIN` to `COMMIT`, for a transaction with one query of the application. */
 export function roundTripBudget(name: string, open: OpenLibrary): void {
   it('a writer and a handler in a backlog take the round trips of their budget', async () => {
     let counter: RoundTripCounter | undefined

@@ -182,7 +182,16 @@ export function createOrderProof({ serialized, total }: OrderRules): OrderProof 
   }
 }
 
-/** Whether `late` should be before `early`, which has the higher row id. */
+/**
+ * Whether `late` should be before `early`, which has the higher row id.
+ *
+ * Row ids follow the order of commits only under some conditions, such as a common lock. To call every swapped pair an error would be wrong
+ * about systems that are in order, and people stop reading alarms that are wrong. So a pair is judged only by what the database still knows.
+ * The comparison with a commit timestamp checks a little less than Inorder promises, but never raises a false alarm.
+ *
+ * With a consumer, an undecided pair gets one more test: the order in which the relay sent the two events, which it keeps in `published_at`,
+ * is the right one. That test can raise a false alarm, but only if the two transactions overlapped.
+ */
 export function verdictOf(
   early: Origin | undefined,
   late: Origin | undefined,

@@ -8,6 +8,21 @@ import type { Calls } from './refusals.ts'
 import { inScope, type Scope } from './scope.ts'
 import { watchDriver } from './watch-driver.ts'
 
+// If a statement of a transaction has failed, PostgreSQL answers the `COMMIT` with `ROLLBACK`, and reports no error. Most libraries ignore that
+// answer, so a transaction counts as committed only with this evidence:
+//
+// - pg: Inorder sends the `COMMIT`, and reads the answer.
+// - Drizzle on pg, Knex, TypeORM, Sequelize, MikroORM 6: The `pg` client beneath the library shows that the transaction had not failed when the
+//   library's `COMMIT` ended it.
+// - postgres.js 3, also under Drizzle: A last statement finds the connection. Inorder makes the driver send its `COMMIT` unprepared, and reads the
+//   answer.
+// - postgres.js 4, also under Drizzle: The driver reads the answer, and rejects if it is `ROLLBACK`. Inorder watches the statements between the
+//   callback and that `COMMIT`.
+// - Kysely, Prisma, MikroORM 7: A last statement shows that the transaction has not failed. The library then sends an unprepared `COMMIT`, and
+//   rejects if that fails.
+//
+// The transactions that Inorder runs for itself, as in a migration or a requeue, roll back at their first error, and end with an unprepared `COMMIT`.
+
 /** Begins a transaction and ends it after `work`. */
 export type Begin<Tx> = <T>(work: (tx: Tx) => Promise<T>) => Promise<T>
 

@@ -13,6 +13,8 @@ import type { Migration } from './migration.ts'
  *   other.
  * - `vacuum_truncate = off` keeps the pages that the priming step made; a plan made for a table of zero pages is a
  *   sequential scan for as long as it is cached.
+ * - ANALYZE runs after every 20,000 changes, because plans and the estimates of large backlogs need current statistics. Each run reads 30,000
+ *   random pages, so in a table that is larger than the server's memory, it can be the largest source of disk reads.
  * - `audit` is only ever added to: one row per transaction of an action, so that it holds what was done even if the rest
  *   of the action never ran. The rows of one action share its `action`. `discarded` finds the action that removed an
  *   event: its detail keeps the ids.

@@ -59,6 +59,9 @@ export type TroubleNews =
  *   phase. It ends six leases after the last failure, or as soon as no other relay wants slots.
  * returned: it takes its share again, and has had no success yet. After a failure, the next heartbeat sends it aside again. After six
  *   leases without any outcome it counts as failing, so that an idle relay does not raise its alarm for ever.
+ *
+ * In a nearly idle outbox, a healthy relay can step aside if two of its keys have bad events, or if a shared outage lasts over a minute or
+ * affects only some types of event. That raises the alarm, but the other relays do its work.
  */
 export function nextTrouble(before: Trouble, news: TroubleNews, now: number, leaseMs: number): Trouble {
   const { phase, firstLane, failingSince, failedAt } = before

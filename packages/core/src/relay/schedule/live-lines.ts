@@ -3,6 +3,9 @@
 //
 // An event is live unless a poll has read it as a part of a backlog. An import that arrives in small parts looks live too, so the live line
 // stays short: when it is full, the keys with the oldest events join the end of the long line.
+//
+// With the default options, a live event so waits for at most 4,000 imported events in a relay, and for at most 1,000 in a consumer, which the
+// benchmark `pipeline` checks. Under a lasting overload, the backlog takes up to twice as long.
 
 import { compareIds } from '../../postgres/schema/lane.ts'
 import type { Limits } from '../limits.ts'

@@ -16,7 +16,8 @@ export type Precedes = (late: WaitingRow, other: WaitingRow) => boolean
 
 /**
  * The evidence in the messages themselves. A lower row id alone proves nothing, because ids repeat between shards and after a
- * restore of the outbox. So the times of creation must agree with the ids.
+ * restore of the outbox. So the times of creation must agree with the ids. For example, a replayed `order.placed` with the row id 10 passes its
+ * `order.paid` with the row id 11, unless the payment's transaction began earlier. A repair needs no such evidence, because it looks up the order in the outbox.
  */
 export const precedesByMessage: Precedes = (late, other) =>
   late.outboxId !== null &&
