@@ -167,8 +167,9 @@ const recipes: Readonly<Record<string, Recipe>> = {
       const staging = new ConsumerFixture(stagingShop, { name: 'billing', url: copy.url('billing'), route: ownRoute })
       await staging.deploy()
       await stagingShop.publish(20)
-      // No advice may bring the events that waited at production's broker to staging's handlers.
-      await followAdvice(stagingShop, staging)
+      await staging.settle()
+      await commands.next({ STAGING_BILLING_URL: copy.url('billing') })
+      expect(await followAdvice(stagingShop, staging), 'what the tools ask for in staging').toEqual([])
       await staging.expectEveryStepOnceAndInOrder()
     },
   },
