@@ -16,7 +16,15 @@ interface RelayFixture {
   readonly end: (...backends: (number | undefined)[]) => Promise<void>
 }
 
-/** A relay on a pool without an error listener: an unhandled error would end this process, and fail the run. */
+const listenersOf = (emitter: pg.Pool | pg.PoolClient): unknown =>
+  emitter.eventNames().map((name) => [name, emitter.listenerCount(name)])
+/** Inorder adds these listeners to a pool once, and no connection may leave a further listener behind. */
+const ownListeners = [
+  ['error', 1],
+  ['acquire', 1],
+]
+
+/** A relay on a pool without the application's error listener: an unhandled error would end this process, and fail the run. */
 async function withRelay(work: (relayFixture: RelayFixture) => Promise<void>, answer?: Answer): Promise<void> {
   const own: { client?: SqlConnector } = {}
   await using fixture = await outboxFixture(answer, {
@@ -43,7 +51,7 @@ async function withRelay(work: (relayFixture: RelayFixture) => Promise<void>, an
   }
   await work({ fixture, relay, sessions, end })
   await fixture.outbox.close()
-  expect(pool.eventNames()).toEqual([])
+  expect(listenersOf(pool)).toEqual(ownListeners)
   expect(pool.totalCount).toBe(0)
   await pool.end()
 }
@@ -118,10 +126,11 @@ describe('a server session that ends', () => {
     const pool = new pg.Pool({ connectionString: fixture.url, max: 1 })
     const listeners = async (): Promise<unknown> => {
       const client = await pool.connect()
-      const counts = client.eventNames().map((name) => [name, client.listenerCount(name)])
+      const counts = listenersOf(client)
       client.release()
       return counts
     }
+    await fixture.outbox.transaction(pool, () => Promise.resolve())
     const before = await listeners()
     for (let round = 0; round < 12; round++) {
       const done = fixture.outbox.transaction(pool, async (tx) => {
@@ -132,7 +141,7 @@ describe('a server session that ends', () => {
       await (round % 3 === 0 ? done : expect(done).rejects.toThrow())
     }
     expect(await listeners()).toEqual(before)
-    expect(pool.eventNames()).toEqual([])
+    expect(listenersOf(pool)).toEqual(ownListeners)
     await pool.end()
     expect(await fixture.states()).toEqual({ pending: 4 })
   })

@@ -68,6 +68,11 @@ describe('a failover that loses the latest commits of the leases', () => {
     const fixture = ended(await outboxFixture(undefined, { url: cluster.url }))
     // The rate limit leaves events of every key for the time after the failover.
     const options = { maxPerSecond: 40, batchSize: 2 }
+    // A relay stores the beginning of a topic before its first event, and that commit would wait for the standby.
+    await insertEvents(fixture.pool, 1)
+    await fixture.relay().drain()
+    await fixture.pool.query('delete from outbox.events')
+    fixture.delivered.length = 0
     await fixture.operator.pause({ topic: 'orders' }, { reason: 'a test' })
     await insertEvents(fixture.pool, 400, { key: `(n % ${String(keys)})::text` })
     const first = await fixture.polling(options)
