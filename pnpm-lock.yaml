@@ -607,7 +607,7 @@ importers:
   examples/background-handlers:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/core
       pg:
         specifier: ^8.23.1
@@ -623,7 +623,7 @@ importers:
   examples/custom-publisher:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/core
       nats:
         specifier: ^2.29.3
@@ -636,7 +636,7 @@ importers:
         version: 4.7.4
     devDependencies:
       '@inorder/conformance':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/conformance
       '@types/pg':
         specifier: ^8.23.1
@@ -648,10 +648,10 @@ importers:
   examples/database-libraries:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-redis-streams
       drizzle-orm:
         specifier: ^0.45.4
@@ -685,10 +685,10 @@ importers:
   examples/kafka:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/core
       '@inorder/relay-kafka':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-kafka
       kafkajs:
         specifier: ^2.2.4
@@ -707,13 +707,13 @@ importers:
   examples/nestjs:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/core
       '@inorder/nestjs':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/nestjs
       '@inorder/relay-redis-streams':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-redis-streams
       '@nestjs/common':
         specifier: ^12.9.0
@@ -759,19 +759,19 @@ importers:
         specifier: ^2.2.0
         version: 2.2.0(hono@5.0.10)
       '@inorder/core':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/core
       '@inorder/relay-kafka':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-kafka
       '@inorder/relay-rabbitmq':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-rabbitmq
       '@inorder/relay-redis-streams':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-redis-streams
       '@inorder/relay-sqs-fifo':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-sqs-fifo
       amqplib:
         specifier: ^2.4.6
@@ -799,10 +799,10 @@ importers:
   examples/prisma:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-redis-streams
       '@prisma/adapter-pg':
         specifier: ^7.10.1
@@ -827,10 +827,10 @@ importers:
   examples/rabbitmq:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/core
       '@inorder/relay-rabbitmq':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-rabbitmq
       amqplib:
         specifier: ^2.4.6
@@ -849,10 +849,10 @@ importers:
   examples/redis-streams:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-redis-streams
       ioredis:
         specifier: ^6.2.0
@@ -874,10 +874,10 @@ importers:
         specifier: ^3.1205.0
         version: 3.1205.0
       '@inorder/core':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/core
       '@inorder/relay-sqs-fifo':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-sqs-fifo
       pg:
         specifier: ^8.23.1
@@ -893,10 +893,10 @@ importers:
   examples/webhooks:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/core
       '@inorder/relay-http':
-        specifier: '>=0.12.0'
+        specifier: '>=0.13.0'
         version: link:../../packages/relay-http
       pg:
         specifier: ^8.23.1
@@ -1241,7 +1241,7 @@ importers:
   packages/relay-memory:
     dependencies:
       '@inorder/core':
-        specifier: workspace:>=0.12.0 <1.0.0
+        specifier: workspace:>=0.13.0 <1.0.0
         version: link:../core
     devDependencies:
       '@inorder/conformance':
@@ -1323,7 +1323,7 @@ importers:
   packages/telemetry:
     dependencies:
       '@inorder/core':
-        specifier: workspace:>=0.12.0 <1.0.0
+        specifier: workspace:>=0.13.0 <1.0.0
         version: link:../core
     devDependencies:
       '@inorder/harness':

@@ -1,2 +1,2 @@
 // `npm run bump` writes this file. Reading package.json would fail in a bundle.
-export const version = '0.12.0'
+export const version = '0.13.0'
