@@ -200,6 +200,23 @@ it.skipIf(!canRun)(
 )
 
 it.skipIf(!canRun)(
+  'a replica of the latest release that has had no message before the migration loses its keys, and its consumer then waits',
+  slow,
+  async () => {
+    const fixture = await upgradeFixture(old)
+    const { startRelay, startReplica, migrate, write, writePast, effects, count } = fixture
+    await startRelay(old)
+    await writePast()
+    await startReplica(old)
+    await migrate()
+    await eventually(async () => expect(await count('inbox_billing.relays where expires_at > now()')).toBe(0))
+    await write()
+    await drainAfter(20, fixture, await startReplica(upgraded))
+    expect(await effects()).toEqual({})
+  },
+)
+
+it.skipIf(!canRun)(
   'a new consumer that has only ignored events of the latest release does not wait when its producer is upgraded',
   slow,
   async () => {

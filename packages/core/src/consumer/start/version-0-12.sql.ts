@@ -1,15 +1,20 @@
 import type { Names } from '../../postgres/schema/names.ts'
-import { unnamedOrigin } from '../../postgres/schema/origin.sql.ts'
+import { migratedAtSql, unnamedOrigin } from '../../postgres/schema/origin.sql.ts'
 
 /**
  * Builds `Version012Facts` for the topic $1. A backfill from an outbox of version 0.12 covers only the messages without an origin, and
  * counts before the first of them has had its turn.
  */
-export function version012FactsSql({ quotedSchema: schema }: Names): string {
+export function version012FactsSql(names: Names): string {
+  const schema = names.quotedSchema
   const starts = `select from ${schema}.starts where topic = $1::text`
   return `jsonb_build_object('wasNeverLate', exists (select from ${schema}.record where not joined_late),
   'hasEarlierPast', exists (select from ${schema}.record where has_earlier_past),
   'firstCreatedAt', (select date_part('epoch', min(first_created_at)) * 1000 from ${schema}.received_kinds where topic = $1::text),
+  'migratedAt', date_part('epoch', ${migratedAtSql(names)}) * 1000,
+  'hasYoungTopic', exists (select from ${schema}.starts join ${schema}.origins using (topic, origin)
+    where has_first and not waits and reason not in ('backfill', 'startAt') and origin ~ '^(${unnamedOrigin}$|[0-9]{1,3}@)'),
+  'waitsForUnnamed', exists (${starts} and waits and origin = '${unnamedOrigin}') and not exists (select from ${schema}.covered where topic = $1::text),
   'waitsForSome', exists (${starts} and waits),
   'handlesSome', exists (${starts} and not waits and reason <> 'startAt'),
   'hasUndecidedFirst', exists (select from ${schema}.origins where topic = $1::text and origin = '${unnamedOrigin}' and has_first)

@@ -19,6 +19,12 @@ export interface Version012Facts {
   readonly hasEarlierPast: boolean
   /** When the oldest event of the topic's first batch was created. */
   readonly firstCreatedAt: number | null
+  /** When the inbox was migrated. Version 0.12 has not looked at a topic that arrived later. */
+  readonly migratedAt: number
+  /** Whether the consumer has begun some topic with one of an outbox's first 1,000 events. Version 0.12 would then wait for no other topic. */
+  readonly hasYoungTopic: boolean
+  /** Whether the messages of the topic that have no origin wait for a backfill. */
+  readonly waitsForUnnamed: boolean
   readonly waitsForSome: boolean
   /** Whether the consumer handles some origin of the topic. This fact and the next leave out what it handles because of `startAt`. */
   readonly handlesSome: boolean
@@ -46,10 +52,12 @@ export function continuesVersion012(question: StartQuestion, facts: AllFacts): b
 
 /** Whether this is a deployment of an earlier version, which has handled the topic or would have handled it. */
 function hasLetBegin({ handlers, since, until }: TopicDeployment, facts: AllFacts): boolean {
-  const { hasEarlierPast, deployments, wasNeverLate, firstArrivedAt, now } = facts
+  const { hasEarlierPast, deployments, wasNeverLate, firstArrivedAt, migratedAt, now } = facts
   // The first recorded deployment stands for the unrecorded deployments before it.
   if (hasEarlierPast && since === firstSince(deployments, facts)) return true
-  return handlers.decidesStart !== true && (wasNeverLate || (firstArrivedAt ?? now) <= (until ?? now))
+  return (
+    handlers.decidesStart !== true && (wasNeverLate || (firstArrivedAt ?? now) <= Math.min(until ?? now, migratedAt))
+  )
 }
 
 /** A message without an origin gets the guess of version 0.12. For such a message, `hasFirst` means any of an outbox's first 1,000 events. */
@@ -58,5 +66,8 @@ function seemsInTime(createdAt: number, facts: AllFacts, joinedAt: number): bool
   if (facts.handlesSome && createdAt >= joinedAt - graceMs) return true
   if (facts.waitsForSome) return false
   const isFurtherTopic = joinedAt > firstSince(facts.deployments, facts)
-  return (facts.firstCreatedAt ?? createdAt) >= joinedAt - graceMs && (facts.hasFirst || isFurtherTopic)
+  return (
+    (facts.firstCreatedAt ?? createdAt) >= joinedAt - graceMs &&
+    (facts.hasFirst || isFurtherTopic || facts.hasYoungTopic)
+  )
 }

@@ -1,6 +1,6 @@
 import { isBackfilledSql, isWaitingPauseSql } from '../schema/backfill-marks.sql.ts'
 import type { Names } from '../schema/names.ts'
-import { unnamedOrigin } from '../schema/origin.sql.ts'
+import { migratedAtSql, unnamedOrigin } from '../schema/origin.sql.ts'
 import { privateTrigger } from './inbox-0004-record.ts'
 
 // This is the part of `inbox-0007-origin` that serves version 0.12: what it has stored, and its replicas during a rollout.
@@ -22,14 +22,15 @@ select topic, '${unnamedOrigin}', true, 'version 0.12', held_at from ${names.tab
 
 /**
  * A replica of version 0.12 cannot wait in a migrated inbox. So its heartbeats fail while a topic waits for which it has a handler, and
- * while its consumer has never begun, because the first message may have to wait.
+ * while its consumer has never begun, because the first message may have to wait. Version 0.12 decides only at its first message, so a replica
+ * that has merely run has not begun.
  *
  * A wait that version 0.12 has stored keeps its pause until the last lease of that version has ended. It then continues in `starts`.
  */
 export function refuseOldReplicas(names: Names): string[] {
   const [schema, holds, relays] = [names.quotedSchema, names.table('holds'), names.table('relays')]
   const isOld = (handlers: string): string => `not ${handlers} ? 'decidesStart'`
-  const hasBegun = `exists (select from ${schema}.deployments where ${isOld('handlers')}
+  const hasBegun = `exists (select from ${schema}.received_kinds where first_at < ${migratedAtSql(names)}
       union all select from ${schema}.record where not joined_late
       union all select from ${schema}.starts where not waits union all select from ${schema}.covered)`
   const hasHandler = `coalesce(new.state #> array['handlers', 'named', k.type], new.state #> array['handlers', 'named', k.topic],

@@ -11,6 +11,12 @@ from ${names.quotedSchema}.origins o where topic = $1::text and origin <> all($2
   return { text, values: [topic, known] }
 }
 
+/** Has a row if an outbox has an event of the topic $1 that waits for a relay. Index: `lane`. Locks: none. */
+export function hasWaitingEventStatement(names: Names, topic: string): Statement {
+  const text = `select 1 from ${names.table('events')} where status in ('pending', 'held') and topic = $1::text limit 1`
+  return { text, values: [topic] }
+}
+
 export const messagesOfAPage = 10_000
 
 /**

@@ -8,7 +8,12 @@ import { readSent, sentByEventIdStatement } from '../../verify/deliveries.sql.ts
 import { askEnd } from '../../verify/read-ends.ts'
 import type { Backfill, BackfillParts } from '../backfill-parts.ts'
 import { refuse } from '../refuse.ts'
-import { messagesOfAPage, otherOriginsStatement, recentMessagesStatement } from './check-producers.sql.ts'
+import {
+  hasWaitingEventStatement,
+  messagesOfAPage,
+  otherOriginsStatement,
+  recentMessagesStatement,
+} from './check-producers.sql.ts'
 
 export function refuseTwins(parts: BackfillParts): void {
   const twin = parts.find(({ origin }, index) => parts.findIndex((other) => other.origin === origin) < index)
@@ -18,6 +23,15 @@ export function refuseTwins(parts: BackfillParts): void {
       twin.origin === unnamedOrigin
         ? 'Upgrade their producers from version 0.12 first.'
         : `Check the addresses. If one database is a copy of the other, run this in the copy, restart its relays, and let the consumer read its backlog: ${renewOriginSql(twin.outbox.names, twin.topic)}`,
+    )
+}
+
+/** A topic gets its origin at its first sending. The inbox could not match the messages of earlier events with a backfill that lacks that origin. */
+export async function refuseUnsentEvents(outbox: Backfill['outbox'], topic: string): Promise<void> {
+  if ((await askEnd(outbox, hasWaitingEventStatement(outbox.names, topic))).length > 0)
+    refuse(
+      `The outbox has events of ${topic}, but no relay of this version has sent that topic yet. The consumer could not recognise their messages after the backfill.`,
+      'Let a relay publish an event of the topic, and run the backfill again.',
     )
 }
 

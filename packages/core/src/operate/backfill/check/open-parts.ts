@@ -8,6 +8,7 @@ import { partsOf, type WatchedOutbox } from '../../watched-outbox.ts'
 import type { BackfillOptions } from '../backfill-options.ts'
 import { type Backfill, type BackfillParts, eachOutbox } from '../backfill-parts.ts'
 import { refuse } from '../refuse.ts'
+import { refuseUnsentEvents } from './check-producers.ts'
 import { awaitConsumer, requireInbox, requireOutbox } from './require-ready.ts'
 
 type BackfillSettings = BackfillOptions & Required<Pick<BackfillOptions, 'statementTimeoutMs' | 'trustReset'>>
@@ -46,7 +47,9 @@ export async function openParts(
   const unchecked = outboxes.map((each) => ({ outbox: { ...partsOf(each), ...shared } }))
   const ends = await eachOutbox(unchecked, async ({ outbox }) => {
     await requireOutbox(outbox)
-    return { outbox, origins: await readOrigins(outbox, topics) }
+    const origins = await readOrigins(outbox, topics)
+    for (const topic of topics) if (origins?.has(topic) === false) await refuseUnsentEvents(outbox, topic)
+    return { outbox, origins }
   })
   const consumer = await awaitConsumer(common)
   const parts = topics.map((topic, ofTopic) =>

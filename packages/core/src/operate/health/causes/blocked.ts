@@ -1,6 +1,5 @@
 import { inlineCommand } from '../../../kit/printed-command.ts'
-import { mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
-import { forgottenAdvice, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
+import { duplicateAdvice, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { inFront, inSpan, lastError, times, toRequeue, toRetryNow } from '../phrases.ts'
 import type { WhyAnswer } from '../why-answer.ts'
@@ -38,5 +37,5 @@ export function whyBlocked(
 }
 
 function afterHeld(stop: EventFacts, terms: Vocabulary): string {
-  return mayBeDuplicate(stop) ? forgottenAdvice : toRequeue(stop, terms)
+  return duplicateAdvice(stop) ?? toRequeue(stop, terms)
 }

@@ -1,7 +1,6 @@
 import { commandFor } from '../../../kit/printed-command.ts'
-import { capital, forgottenAdvice, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
+import { capital, duplicateAdvice, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { amount, plural } from '../../../kit/wording.ts'
-import { mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
 import type { Released } from '../../actions/consequences.sql.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { rowsIn, sum, total, type VerdictFacts } from '../facts.ts'
@@ -31,7 +30,7 @@ export function held(facts: VerdictFacts): Judged | undefined {
     // An event already blocks its key while it is retrying, so the time does not start again when it becomes held.
     sinceMs: Math.min(...keys.map(({ blockedBy }) => blockedBy.readyAtMs)),
     error: first.lastError,
-    action: mayBeDuplicate(first) ? forgottenAdvice : how,
+    action: duplicateAdvice(first) ?? how,
     event: first.id,
     check: 'stopped-lanes',
     entries: [

@@ -15,3 +15,12 @@ export function lockPhrases({ table, mode, pid, granted }: TableLock): {
     action: `Wait until it ends, or ${pid === null ? 'find it in pg_prepared_xacts' : `end it with select pg_terminate_backend(${String(pid)})`}.`,
   }
 }
+
+/** Whether a running backfill or replay could be the cause of a problem in an inbox, because it locks the first events of its keys. */
+export const mayComeFromRewrite = ({ cause, severity }: Judged): boolean =>
+  severity !== 'remark' && (cause === 'retrying' || cause === 'slow')
+
+export const rewritePhrases = {
+  error: 'A backfill or a replay is changing the inbox, and the events of its keys wait meanwhile.',
+  action: 'Wait until it ends. The events then continue by themselves.',
+} as const
