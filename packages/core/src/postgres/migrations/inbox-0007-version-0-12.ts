@@ -26,6 +26,8 @@ select topic, '${unnamedOrigin}', true, 'version 0.12', held_at from ${names.tab
  * that has merely run has not begun.
  *
  * A wait that version 0.12 has stored keeps its pause until the last lease of that version has ended. It then continues in `starts`.
+ *
+ * ROLLOUT 0.12: A later migration can drop this trigger, and the unused function `drop_covered`. It must then delete those pauses itself.
  */
 export function refuseOldReplicas(names: Names): string[] {
   const [schema, holds, relays] = [names.quotedSchema, names.table('holds'), names.table('relays')]

@@ -9,7 +9,7 @@ const thisDatabaseSql = `concat(extract(epoch from pg_postmaster_start_time()), 
 /**
  * Lists the brokers of a group, the latest first. Parameters: $1 relay group, $2 this relay. Reads `brokers` and `relays`. Locks: none.
  *
- * A relay of version 0.12 never stores its broker, so it does not count as a user of any. `seen_by` stands in until a relay's heartbeat has told.
+ * A relay that does not store its broker, as one of version 0.12, does not count as a user of any. `seen_by` stands in until a relay's heartbeat has told.
  */
 export function knownBrokersStatement(names: Names, group: string, relay: string): Statement {
   const text = `select hosts, id, extract(epoch from seen_at) * 1000, seen_on = ${thisDatabaseSql},

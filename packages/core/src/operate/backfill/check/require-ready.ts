@@ -94,6 +94,7 @@ export async function awaitConsumer({
     const all = readFacts<RelayFacts>(await askEnd(inbox, listRelaysStatement(inbox.names)))
     const states = all.filter(({ live }) => live).map(({ state }) => state)
     const replicas = states.flatMap(({ handlers }) => handlers ?? [])
+    // ROLLOUT 0.12: This refusal is needed only while replicas of that version may run.
     if (replicas.some(({ decidesStart }) => decidesStart !== true))
       refuse(
         'A replica of version 0.12 is running, and would take the copies for new events.',

@@ -35,6 +35,7 @@ export async function keepLaterEvents(
 ): Promise<{ readonly repeated: number; readonly replaced: number }> {
   const rows = { topic, afterId: before.lastId, lastId }
   const { doubtful, ...counts } = readKeptLater((await tx.run(keepLaterStatement(names, rows))).rows)
+  // ROLLOUT 0.12: The advice can change once no relay of that version may run. The check stays, because a large message can lack its origin too.
   if (doubtful > 0)
     refuse(
       `During the backfill, the consumer has received ${plural(doubtful, 'event')} of ${topic} without the origin of any of these outboxes, so the rows may or may not contain their results.`,
