@@ -93,12 +93,13 @@ describe.skipIf(!canRun)('a running consumer of the latest release', slow, () =>
   it('handles its old topic again after the rollback of a deployment whose further topic waits', async () => {
     const fixture = await upgradeFixture(old)
     const { startRelay, startReplica, migrate, write, writePast, written, effects } = fixture
-    const first = await startReplica(old)
+    const [first, oldRelay] = [await startReplica(old), await startRelay(old)]
+    await write()
+    await eventually(async () => expect(await effects()).toEqual(written()))
+    await oldRelay.stop()
     await migrate()
     await startRelay(upgraded)
-    await write()
     await writePast('refunds')
-    await eventually(async () => expect(await effects()).toEqual(written()))
     await first.stop()
 
     const both = { topics: ['orders', 'refunds'] }
