@@ -13,7 +13,8 @@ export function version012FactsSql(names: Names): string {
   'firstCreatedAt', (select date_part('epoch', min(first_created_at)) * 1000 from ${schema}.received_kinds where topic = $1::text),
   'migratedAt', date_part('epoch', ${migratedAtSql(names)}) * 1000,
   'hasYoungTopic', exists (select from ${schema}.starts join ${schema}.origins using (topic, origin)
-    where has_first and not waits and reason not in ('backfill', 'startAt') and origin ~ '^(${unnamedOrigin}$|[0-9]{1,3}@)'),
+    where has_first and not waits and reason not in ('backfill', 'startAt') and origin ~ '^(${unnamedOrigin}$|[0-9]{1,3}@)'
+      and topic in (select topic from ${schema}.received_kinds where first_at = (select min(first_at) from ${schema}.received_kinds))),
   'waitsForUnnamed', exists (${starts} and waits and origin = '${unnamedOrigin}') and not exists (select from ${schema}.covered where topic = $1::text),
   'waitsForSome', exists (${starts} and waits),
   'handlesSome', exists (${starts} and not waits and reason <> 'startAt'),

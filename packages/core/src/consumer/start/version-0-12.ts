@@ -21,7 +21,7 @@ export interface Version012Facts {
   readonly firstCreatedAt: number | null
   /** When the inbox was migrated. Version 0.12 has not looked at a topic that arrived later. */
   readonly migratedAt: number
-  /** Whether the consumer has begun some topic with one of an outbox's first 1,000 events. Version 0.12 would then wait for no other topic. */
+  /** Whether the consumer has begun its very first topic with one of an outbox's first 1,000 events. Version 0.12 would then wait for no other topic. */
   readonly hasYoungTopic: boolean
   /** Whether the messages of the topic that have no origin wait for a backfill. */
   readonly waitsForUnnamed: boolean
