@@ -1,5 +1,4 @@
-import { extractReleasedCore } from '@inorder/harness'
-import { latestRelease as release } from '../../../test/chaos/released-core.ts'
+import { extractReleasedCore, latestRelease as release } from '@inorder/harness'
 import { type AskedProcess, openProcess } from '../ask-process.ts'
 import type { BenchmarkContext, BenchmarkResult } from '../benchmark.ts'
 import { rounded } from '../figure.ts'

@@ -1,9 +1,7 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { expect, it, onTestFinished } from 'vitest'
 import type { ConsumerHandler } from '../../core/src/entries/consumer.ts'
-import { tryRewriteStatement } from '../../core/src/postgres/schema/advisory-locks.sql.ts'
-import { namesOf } from '../../core/src/postgres/schema/names.ts'
-import type { Tx } from '../../core/test/support/consumer-fixture.ts'
+import { rewriteLockSql, type Tx } from '../../core/test/support/consumer-fixture.ts'
 import { backfillEnds, reset, rowsOf, write } from './backfill-ends.ts'
 
 it('a backfill is refused while an outbox has events of a topic that no relay has sent yet', async () => {
@@ -65,7 +63,7 @@ it('status names a running backfill or replay as the cause of events that do not
   const rewrite = await billing.pool.connect()
   onTestFinished(() => rewrite.release(true))
   await rewrite.query('begin')
-  await rewrite.query(tryRewriteStatement(namesOf('inbox_billing')).text)
+  await rewrite.query(rewriteLockSql)
   await cli('pause', '--topic', 'orders', '--reason', 'a test', '--yes')
   await billing.pool.query(
     `update inbox_billing.events set status = 'pending', published_at = null, xid = pg_current_xact_id(), ready_at = now() - interval '2 minutes'`,

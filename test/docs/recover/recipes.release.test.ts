@@ -1,6 +1,5 @@
 import { type BrokerName, canStartBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
-import { inorder } from '../../../packages/cli/test/terminal.ts'
 import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
 import { hasPositions } from '../../chaos/damage/fan-out.ts'
 import { followAdvice } from '../../chaos/damage/follow-advice.ts'

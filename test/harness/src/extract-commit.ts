@@ -4,6 +4,9 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { runCommand } from './run-program.ts'
 
+/** The commit of the latest release, with which tests and benchmarks compare the working tree. */
+export const latestRelease = '2f20a672'
+
 /** The sources of a released `@inorder/core`, in their own folder. */
 export interface ReleasedCore extends AsyncDisposable {
   readonly commit: string

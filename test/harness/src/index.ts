@@ -3,7 +3,7 @@ export { citusAvailable, type CitusCluster, type CitusNode, startCitus } from '.
 export { currentCommit } from './current-commit.ts'
 export { type DebeziumOptions, debeziumVersions, fetchDebezium, startDebezium } from './debezium.ts'
 export { type ElasticMqServer, startElasticMq } from './elasticmq.ts'
-export { extractCommit, extractReleasedCore, type ReleasedCore } from './extract-commit.ts'
+export { extractCommit, extractReleasedCore, latestRelease, type ReleasedCore } from './extract-commit.ts'
 export { type FauxqsServer, startFauxqs } from './fauxqs.ts'
 export { freePort } from './free-port.ts'
 export { dropDatabasesAfter, freshDatabase } from './fresh-database.ts'

@@ -21,6 +21,7 @@ import {
 } from '../../src/index.ts'
 import { inboxHistory } from '../../src/postgres/migrations/history.ts'
 import { migrationSql } from '../../src/postgres/migrations/migrate.ts'
+import { tryRewriteStatement } from '../../src/postgres/schema/advisory-locks.sql.ts'
 import { namesOf } from '../../src/postgres/schema/names.ts'
 import { createWatch } from './watch.ts'
 
@@ -45,6 +46,9 @@ export function message(label: string, more: Partial<DeliveredEvent> = {}): Rece
   }
   return { ...event, raw: label, decode: () => event }
 }
+
+/** Takes the lock of a backfill or a replay in billing's inbox, until the end of the transaction. */
+export const rewriteLockSql = tryRewriteStatement(namesOf('inbox_billing')).text
 
 export const labelOf = ({ payload }: { payload: Uint8Array | null }): string => Buffer.from(payload ?? []).toString()
 

@@ -69,7 +69,7 @@ describe('a failover that loses the latest commits of the leases', () => {
     // The rate limit leaves events of every key for the time after the failover.
     const options = { maxPerSecond: 40, batchSize: 2 }
     // A relay stores the beginning of a topic before its first event, and that commit would wait for the standby.
-    await insertEvents(fixture.pool, 1)
+    await insertEvents(fixture.pool, 1, {})
     await fixture.relay().drain()
     await fixture.pool.query('delete from outbox.events')
     fixture.delivered.length = 0
