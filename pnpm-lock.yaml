@@ -756,8 +756,8 @@ importers:
         specifier: ^3.1205.0
         version: 3.1205.0
       '@hono/node-server':
-        specifier: ^2.2.0
-        version: 2.2.0(hono@5.0.10)
+        specifier: ^2.2.1
+        version: 2.2.1(hono@5.0.10)
       '@inorder/core':
         specifier: '>=0.13.0'
         version: link:../../packages/core
@@ -2426,12 +2426,6 @@ packages:
 
   '@graphile/logger@0.3.0':
     resolution: {integrity: sha512-0+79VNQYCIPQ7sD/rjQCvRV15k9zhWYHFc1QE7Bv0GLchgmxsTNtkKT1RSG8zCy0jPchel7x6o2RQ1dnnzhF0A==}
-
-  '@hono/node-server@2.2.0':
-    resolution: {integrity: sha512-eRiJ2DMgLE5RPSUmU/MApJpXf5TqK3RnGdqXldPExzX/90FdXN4o92r4TDSXowMSEJ6HSNJB6XfBiuiGsqdP4g==}
-    engines: {node: '>=22.12.0'}
-    peerDependencies:
-      hono: ^4 || ^5.0.0-0
 
   '@hono/node-server@2.2.1':
     resolution: {integrity: sha512-+QkkvjjC2x+i3WZ6dVjnb39ahAq4ouV4wzd+SDvjqpI4myAyegObZr/WOIjKdNsJHFcYhBZ3vE29DrlsABDF8Q==}
@@ -9281,10 +9275,6 @@ snapshots:
       tslib: 2.9.1
 
   '@graphile/logger@0.3.0': {}
-
-  '@hono/node-server@2.2.0(hono@5.0.10)':
-    dependencies:
-      hono: 5.0.10
 
   '@hono/node-server@2.2.1(hono@5.0.10)':
     dependencies:
