@@ -44,11 +44,14 @@ export async function openParts(
   const common = { inbox: { ...partsOf(inbox), ...shared }, replaces, since, reset, trustReset, signal, tell }
 
   await requireInbox(common.inbox)
+  // The inbox recognises a copied event by its id, so it needs the origin only for the events that it gets no copy of.
+  const needsOrigins = queries.length > 0 || since !== undefined
   const unchecked = outboxes.map((each) => ({ outbox: { ...partsOf(each), ...shared } }))
   const ends = await eachOutbox(unchecked, async ({ outbox }) => {
     await requireOutbox(outbox)
     const origins = await readOrigins(outbox, topics)
-    for (const topic of topics) if (origins?.has(topic) === false) await refuseUnsentEvents(outbox, topic)
+    for (const topic of topics)
+      if (needsOrigins && origins?.has(topic) === false) await refuseUnsentEvents(outbox, topic)
     return { outbox, origins }
   })
   const consumer = await awaitConsumer(common)
