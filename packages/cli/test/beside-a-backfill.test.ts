@@ -5,13 +5,15 @@ import { rewriteLockSql, type Tx } from '../../core/test/support/consumer-fixtur
 import { backfillEnds, reset, rowsOf, write } from './backfill-ends.ts'
 
 it('a backfill from a query is refused while an outbox has events of a topic that no relay has sent yet', async () => {
-  const { shop, start, backfill, effects } = await backfillEnds()
+  const { shop, send, start, backfill, effects } = await backfillEnds()
+  await send('x1', { topic: `'other'` })
   await shop.insert(1, { key: `'a'`, type: `'placed'`, payload: `'a1'` })
   await start()
   const { code, stderr } = await backfill('--query', rowsOf('a1'))
   expect(stderr).toContain('no relay of this version has sent that topic yet')
   expect([code, await effects()]).toEqual([2, ''])
-  expect((await backfill()).code, 'a backfill that copies the events themselves').toBe(0)
+  const withoutQuery = await backfill()
+  expect(withoutQuery.code, withoutQuery.stderr).toBe(0)
 })
 
 it('no advice offers to requeue an event that a backfill may have applied already', async () => {
