@@ -52,9 +52,9 @@ const restoreBeforeHandler = (system: IncidentFixture): Promise<void> =>
     await system.handle('orders', { type: 'order.refunded' })
   })
 
-async function addTopic(system: IncidentFixture): Promise<void> {
+async function addTopic(system: IncidentFixture, more: { startAt?: 'oldest' } = {}): Promise<void> {
   system.topics = ['orders', 'carts']
-  await system.billing.deploy({ types: allTypes, topics: system.topics })
+  await system.billing.deploy({ types: allTypes, topics: system.topics, ...more })
   await system.handle('carts')
 }
 
@@ -156,7 +156,8 @@ export const incidents = {
     prepare: startOtherConsumer,
     async cause(system) {
       system.billing.unwanted.push(...(await system.publish('carts')))
-      await addTopic(system)
+      // A further topic with a past would wait for a backfill.
+      await addTopic(system, { startAt: 'oldest' })
       await lose(system)
     },
   },
