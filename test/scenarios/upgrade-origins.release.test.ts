@@ -140,11 +140,11 @@ async function upgradedWhileWaiting() {
   const oldReplica = await startReplica(old)
   await stillWaits(oldReplica)
   await migrate()
-  // The old replica keeps running, and loses its keys at the end of its lease.
+  await stillWaits(oldReplica)
   const replica = await startReplica(upgraded)
-  await stillWaits(replica)
+  await stillWaits(oldReplica, replica)
   await shareSlots(oldRelay, await startRelay(upgraded))
-  await stillWaits(replica)
+  await stillWaits(oldReplica, replica)
   await Promise.all([oldRelay.stop(), oldReplica.stop()])
   await eventually(async () => expect(await count('inbox_billing.holds')).toBe(0))
   await stillWaits(replica)
@@ -184,38 +184,65 @@ describe.skipIf(!canRun)('a consumer that waits in the latest release', slow, ()
   })
 })
 
-it.skipIf(!canRun)(
-  'a new consumer of the latest release cannot start in a migrated inbox, where it would not wait',
-  slow,
-  async () => {
-    const fixture = await upgradeFixture(old)
-    const { startRelay, startReplica, migrate, write, writePast, effects } = fixture
+describe.skipIf(!canRun)('a consumer of the latest release whose topic arrives after the migration', slow, () => {
+  it('handles the topic if it has missed nothing, and continues after the upgrade', async () => {
+    const { startRelay, startReplica, migrate, write, written, effects } = await upgradeFixture(old)
+    async function handlesMore(): Promise<void> {
+      await write()
+      await eventually(async () => expect(await effects()).toEqual(written()))
+    }
     await startRelay(old)
-    await writePast()
-    await write()
     await migrate()
-    await expect(startReplica(old)).rejects.toThrow(asksForUpgrade)
-    await drainAfter(20, fixture, await startReplica(upgraded))
-    expect(await effects()).toEqual({})
-  },
-)
+    const oldReplica = await startReplica(old)
+    await handlesMore()
+    await oldReplica.stop()
+    await startReplica(upgraded)
+    await handlesMore()
+  })
 
-it.skipIf(!canRun)(
-  'a replica of the latest release that has had no message before the migration loses its keys, and its consumer then waits',
-  slow,
-  async () => {
+  it.each([
+    ['its first topic', ['orders']],
+    ['a further topic of a late consumer', ['orders', 'refunds']],
+  ])('waits in both versions if it has missed the past of %s', async (_, topics) => {
     const fixture = await upgradeFixture(old)
     const { startRelay, startReplica, migrate, write, writePast, effects, count } = fixture
+    const [earlier, topic] = [topics.slice(0, -1), topics.at(-1)]
+    let received = 0
+    async function waitsWith(name: string | undefined, ...replicas: Consumer[]): Promise<void> {
+      await write(name)
+      await drainAfter((received += 20), fixture, ...replicas)
+      expect(await effects()).toEqual({})
+    }
     await startRelay(old)
-    await writePast()
-    await startReplica(old)
+    for (const each of topics) await writePast(each)
+    const oldReplica = await startReplica(old, { topics })
+    for (const each of earlier) await waitsWith(each, oldReplica)
     await migrate()
-    await eventually(async () => expect(await count('inbox_billing.relays where expires_at > now()')).toBe(0))
+    await waitsWith(topic, oldReplica)
+    const replica = await startReplica(upgraded, { topics })
+    await waitsWith(topic, oldReplica, replica)
+    await oldReplica.stop()
+    await eventually(async () => expect(await count('inbox_billing.holds')).toBe(0))
+    await waitsWith(topic, replica)
+  })
+
+  it('handles a further topic after a rollback, if it has begun with the new version', async () => {
+    const { startRelay, startReplica, migrate, write, writePast, written, effects } = await upgradeFixture(old)
+    const topics = ['orders', 'refunds']
+    await migrate()
+    await startRelay(upgraded)
+    await writePast()
+    const first = await startReplica(upgraded, { topics, startAt: 'oldest' })
     await write()
-    await drainAfter(20, fixture, await startReplica(upgraded))
-    expect(await effects()).toEqual({})
-  },
-)
+    await eventually(async () => expect(await effects()).toEqual(written(['orders'], 55)))
+    await first.stop()
+    await startReplica(old, { topics })
+    await write('refunds')
+    await eventually(async () =>
+      expect(await effects()).toEqual({ ...written(['orders'], 55), ...written(['refunds']) }),
+    )
+  })
+})
 
 it.skipIf(!canRun)(
   'a new consumer that has only ignored events of the latest release does not wait when its producer is upgraded',

@@ -1,5 +1,6 @@
+import { youngIds } from '../../postgres/schema/backfill-marks.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { migratedAtSql, unnamedOrigin } from '../../postgres/schema/origin.sql.ts'
+import { unnamedOrigin } from '../../postgres/schema/origin.sql.ts'
 
 /**
  * Builds `Version012Facts` for the topic $1. A backfill from an outbox of version 0.12 covers only the messages without an origin, and
@@ -11,9 +12,8 @@ export function version012FactsSql(names: Names): string {
   return `jsonb_build_object('wasNeverLate', exists (select from ${schema}.record where not joined_late),
   'hasEarlierPast', exists (select from ${schema}.record where has_earlier_past),
   'firstCreatedAt', (select date_part('epoch', min(first_created_at)) * 1000 from ${schema}.received_kinds where topic = $1::text),
-  'migratedAt', date_part('epoch', ${migratedAtSql(names)}) * 1000,
   'hasYoungTopic', exists (select from ${schema}.starts join ${schema}.origins using (topic, origin)
-    where has_first and not waits and reason not in ('backfill', 'startAt') and origin ~ '^(${unnamedOrigin}$|[0-9]{1,3}@)'
+    where has_first and not waits and reason not in ('backfill', 'startAt') and coalesce(substring(origin from '^[0-9]+')::numeric, 0) <= ${String(youngIds)}
       and topic in (select topic from ${schema}.received_kinds where first_at = (select min(first_at) from ${schema}.received_kinds))),
   'waitsForUnnamed', exists (${starts} and waits and origin = '${unnamedOrigin}') and not exists (select from ${schema}.covered where topic = $1::text),
   'waitsForSome', exists (${starts} and waits),

@@ -19,8 +19,6 @@ export interface Version012Facts {
   readonly hasEarlierPast: boolean
   /** When the oldest event of the topic's first batch was created. */
   readonly firstCreatedAt: number | null
-  /** When the inbox was migrated. Version 0.12 has not looked at a topic that arrived later. */
-  readonly migratedAt: number
   /** Whether the consumer has begun its very first topic with one of an outbox's first 1,000 events. Version 0.12 would then wait for no other topic. */
   readonly hasYoungTopic: boolean
   /** Whether the messages of the topic that have no origin wait for a backfill. */
@@ -52,12 +50,10 @@ export function continuesVersion012(question: StartQuestion, facts: AllFacts): b
 
 /** Whether this is a deployment of an earlier version, which has handled the topic or would have handled it. */
 function hasLetBegin({ handlers, since, until }: TopicDeployment, facts: AllFacts): boolean {
-  const { hasEarlierPast, deployments, wasNeverLate, firstArrivedAt, migratedAt, now } = facts
+  const { hasEarlierPast, deployments, wasNeverLate, firstArrivedAt, now } = facts
   // The first recorded deployment stands for the unrecorded deployments before it.
   if (hasEarlierPast && since === firstSince(deployments, facts)) return true
-  return (
-    handlers.decidesStart !== true && (wasNeverLate || (firstArrivedAt ?? now) <= Math.min(until ?? now, migratedAt))
-  )
+  return handlers.decidesStart !== true && (wasNeverLate || (firstArrivedAt ?? now) <= (until ?? now))
 }
 
 /** A message without an origin gets the guess of version 0.12. For such a message, `hasFirst` means any of an outbox's first 1,000 events. */

@@ -1,39 +1,45 @@
 import { isBackfilledSql, isWaitingPauseSql } from '../schema/backfill-marks.sql.ts'
 import type { Names } from '../schema/names.ts'
-import { migratedAtSql, unnamedOrigin } from '../schema/origin.sql.ts'
+import { unnamedOrigin } from '../schema/origin.sql.ts'
 import { privateTrigger } from './inbox-0004-record.ts'
 
 // This is the part of `inbox-0007-origin` that serves version 0.12: what it has stored, and its replicas during a rollout.
+//
+// While that version runs, its own triggers decide whether a topic waits, and store a wait as a pause. When only newer replicas are
+// left, such a wait continues in `starts`.
+//
+// ROLLOUT 0.12: A later migration can drop the functions `await_backfill`, `end_needless_wait`, `choose_start`, `drop_covered`,
+// `old_version_decides` and `refuse_old_replicas`. It must then move those pauses to `starts` itself.
 
-/** Takes over the topics and the waits that version 0.12 has stored, and drops its triggers for the wait. */
+const isOld = (handlers: string): string => `not ${handlers} ? 'decidesStart'`
+
+/**
+ * Takes over the topics that version 0.12 has stored, and keeps its guess for the time in which it is deployed. If a consumer has begun with
+ * a newer version, then a rollback does not make it late.
+ */
 export function takeOverVersion012(names: Names): string[] {
   const schema = names.quotedSchema
   return [
     `insert into ${schema}.origins (topic, origin, has_first)
 select topic, '${unnamedOrigin}', false from (select topic from ${schema}.received_kinds union select topic from ${schema}.purged_topics) known
 where not exists (select from ${schema}.origins where topic = known.topic)`,
-    `insert into ${schema}.starts (topic, origin, waits, reason, decided_at)
-select topic, '${unnamedOrigin}', true, 'version 0.12', held_at from ${names.table('holds')} where ${isWaitingPauseSql} on conflict do nothing`,
-    ...['await_backfill', 'end_needless_wait', 'choose_start'].map(
-      (name) => `drop function if exists ${schema}.${name} cascade`,
-    ),
+    `create or replace function ${schema}.old_version_decides() returns boolean language sql stable
+return exists (select from ${schema}.deployments where until is null and ${isOld('handlers')})
+  and (exists (select from ${schema}.record where joined_late) or not exists (select from ${schema}.starts where not waits))`,
+    `grant execute on function ${schema}.old_version_decides to public`,
+    `create or replace trigger await_backfill after insert on ${schema}.received_kinds for each row
+when (${schema}.old_version_decides()) execute function ${schema}.await_backfill()`,
   ]
 }
 
 /**
- * A replica of version 0.12 cannot wait in a migrated inbox. So its heartbeats fail while a topic waits for which it has a handler, and
- * while its consumer has never begun, because the first message may have to wait. Version 0.12 decides only at its first message, so a replica
- * that has merely run has not begun.
- *
- * A wait that version 0.12 has stored keeps its pause until the last lease of that version has ended. It then continues in `starts`.
- *
- * ROLLOUT 0.12: A later migration can drop this trigger, and the unused function `drop_covered`. It must then delete those pauses itself.
+ * A replica of version 0.12 does not read `starts`. So its heartbeats fail while a topic waits there for which it has a handler, and
+ * while the inbox has events about which neither version has decided. The heartbeat of a newer replica takes over the pauses of that version.
  */
 export function refuseOldReplicas(names: Names): string[] {
   const [schema, holds, relays] = [names.quotedSchema, names.table('holds'), names.table('relays')]
-  const isOld = (handlers: string): string => `not ${handlers} ? 'decidesStart'`
-  const hasBegun = `exists (select from ${schema}.received_kinds where first_at < ${migratedAtSql(names)}
-      union all select from ${schema}.record where not joined_late
+  const isUndecided = `exists (select from ${schema}.received_kinds)
+    and not exists (select from ${schema}.record where joined_at is not null or joined_late is not null
       union all select from ${schema}.starts where not waits union all select from ${schema}.covered)`
   const hasHandler = `coalesce(new.state #> array['handlers', 'named', k.type], new.state #> array['handlers', 'named', k.topic],
     new.state #> '{handlers,otherwise}') = 'true'`
@@ -42,13 +48,15 @@ export function refuseOldReplicas(names: Names): string[] {
     'refuse_old_replicas',
     `after update of state on ${relays} for each row when (new.state -> 'handlers' is not null)`,
     `if new.state -> 'handlers' ? 'decidesStart' then
-    delete from ${holds} where topic in (select topic from ${holds} where ${isWaitingPauseSql} for update skip locked)
-      and not exists (select from ${relays} where expires_at > clock_timestamp() and ${isOld("state -> 'handlers'")});
-    if found then update ${names.table('settings')} set holds_version = holds_version + 1; end if;
-  elsif not ${hasBegun}
+    with ended as (delete from ${holds} where topic in (select topic from ${holds} where ${isWaitingPauseSql} for update skip locked)
+      and not exists (select from ${relays} where expires_at > clock_timestamp() and ${isOld("state -> 'handlers'")}) returning topic, held_at),
+    continued as (insert into ${schema}.starts (topic, origin, waits, reason, decided_at)
+      select distinct topic, origin, true, 'version 0.12', held_at from ended join ${schema}.origins using (topic) on conflict do nothing)
+    update ${names.table('settings')} set holds_version = holds_version + 1 where exists (table ended);
+  elsif ${isUndecided}
     or exists (select from ${schema}.starts s join ${schema}.received_kinds k using (topic)
       where waits and ${hasHandler} and not ${isBackfilledSql(names, 's.topic', 's.origin')}) then
-    raise 'This consumer is new or waits for a backfill, and its inbox has been migrated by a later version. Version 0.12 could begin in the middle of its keys there, so upgrade @inorder/core';
+    raise 'This consumer waits for a backfill in a later version, or has not yet begun there. Version 0.12 could begin in the middle of its keys, so upgrade @inorder/core';
   end if;`,
   )
 }

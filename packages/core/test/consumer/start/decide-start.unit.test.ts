@@ -40,7 +40,6 @@ const usual: Facts & StartQuestion = {
   wasNeverLate: false,
   hasEarlierPast: false,
   firstCreatedAt: now,
-  migratedAt: now,
   hasYoungTopic: false,
   waitsForUnnamed: false,
   waitsForSome: false,
@@ -107,7 +106,6 @@ const cases: Readonly<Record<string, readonly Case[]>> = {
   'a consumer that began with an earlier version': [
     ['version 0.12 has found it not late', 'version 0.12', { deployments: [deployed(10, ofVersion012)], wasNeverLate: true, origin: unknownPast }],
     ['version 0.12 has received the topic', 'version 0.12', { deployments: [deployed(20, { ...ofVersion012, until: ago(5) }), deployed(5)], firstArrivedAt: ago(6) }],
-    ['the topic has reached version 0.12 only after the migration', 'waits', { deployments: [deployed(20, ofVersion012)], firstArrivedAt: ago(6), migratedAt: ago(7) }],
     ['the topic waits, and begins anew because its events had expired', 'waits', { deployments: [deployed(31)], hasFirst: true, waitsForUnnamed: true, waitsForSome: true }],
     ['version 0.12 has stopped before any message', 'waits', { deployments: [deployed(20, { ...ofVersion012, until: ago(5) }), deployed(5)] }],
     ['version 0.12 has stored a wait for the topic', 'waits', { deployments: [deployed(10, ofVersion012)], waitsForSome: true }],
