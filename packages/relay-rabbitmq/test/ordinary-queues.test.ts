@@ -208,6 +208,40 @@ describe('a receiver of a queue from a plain assertQueue', async () => {
     expect(JSON.stringify(billing.signals)).toContain('has another reader')
   })
 
+  test('keeps the beginning of a new queue when a replica stands by behind another replica of the consumer', async () => {
+    const { queue } = await observer.channel.assertQueue('renamed')
+    await using billing = await consumerFixture()
+    await billing.pool.query(`insert into inbox_billing.received_kinds (topic, type, first_at, first_created_at)
+      values ('orders', 'placed', now() - interval '1 day', now() - interval '1 day')`)
+    const receiver = rabbitMqReceiver({ url: server.url, queue })
+    await billing.started({ receiver, startAt: 'oldest' })
+    await publishUntilAcknowledged(
+      await connected({ routingKey: () => queue }),
+      run(1, { topic: 'orders', type: 'placed' }),
+    )
+    await expect.poll(async () => (await billing.pool.query('table inbox_billing.events')).rowCount).toBe(1)
+    const beginning = async () => (await billing.pool.query('select began_at::text from inbox_billing.sources')).rows
+    const before = await beginning()
+    const answer = Promise.withResolvers<unknown>()
+    const standBy = rabbitMqReceiver({ url: server.url, queue })
+    await billing.started({
+      receiver: {
+        ...standBy,
+        receive: (context) =>
+          standBy.receive({
+            ...context,
+            async standBy(source) {
+              const isUnread = (await context.standBy?.(source)) === true
+              answer.resolve(isUnread)
+              return isUnread
+            },
+          }),
+      },
+    })
+    expect(await answer.promise).toBe(false)
+    expect(await beginning()).toEqual(before)
+  })
+
   // This test is the last, because the restart ends the connection of the observer.
   test('lets three replicas apply each event once and in order, through a stop and a restart of RabbitMQ', async () => {
     await using fixture = await consumerFixture()
