@@ -25,6 +25,7 @@ interface ReplicaOptions {
   /** The replica reads the stream of each of these topics, and has a handler for it. Default: `orders`. */
   readonly topics?: readonly string[]
   readonly startAt?: 'oldest' | 'now'
+  readonly decode?: () => { id: string; topic: string; key: string; payload: number }
 }
 
 /** For each topic and key, the numbers of its events in their order. */
@@ -78,6 +79,7 @@ export async function upgradeFixture(old: Version, keyCount = 20) {
   const published = () => eventually(async () => expect(await count(`outbox.events where status = 'pending'`)).toBe(0))
 
   return {
+    pool,
     count,
     write,
     published,
@@ -92,6 +94,8 @@ export async function upgradeFixture(old: Version, keyCount = 20) {
       writer.transaction(pool, (tx) =>
         writer.enqueue(tx, { topic: 'orders', type: 'ignored', key: 'key-0', payload: 0 }),
       ),
+    /** Adds a message of another producer to the stream `orders`. */
+    writeForeign: () => admin.xadd('orders', '*', 'text', 'any'),
     /** Applies the new migrations to the outbox and to the inbox, or only to one of them. */
     migrate: async (only?: 'outbox' | 'inbox'): Promise<void> => {
       const ends = { outbox: outboxOf, inbox: consumerOf }

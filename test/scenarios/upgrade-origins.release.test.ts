@@ -226,6 +226,54 @@ describe.skipIf(!canRun)('a consumer of the latest release whose topic arrives a
     await waitsWith(topic, replica)
   })
 
+  it('waits if its last old replica leaves while the first message is being stored', async () => {
+    const { pool, startReplica, migrate, effects, count } = await upgradeFixture(old)
+    const oldReplica = await startReplica(old)
+    await migrate()
+    const storing = await pool.connect()
+    await storing.query('begin')
+    await oldReplica.stop()
+    await startReplica(upgraded)
+    await eventually(async () => expect(await count('inbox_billing.deployments where until is not null')).toBe(1))
+    await storing
+      .query(`insert into inbox_billing.events (event_id, topic, key, payload, outbox_id, offered_at)
+        values (gen_random_uuid(), 'orders', 'key-0', '55', 2000, now()); commit`)
+      .finally(() => storing.release())
+    await eventually(async () => expect(await count('inbox_billing.starts')).toBe(1))
+    expect(await count('inbox_billing.starts where waits')).toBe(1)
+    expect(await effects()).toEqual({})
+  })
+
+  it('waits for a further topic after a rollback, if it has begun with a backfill of the new version', async () => {
+    const fixture = await upgradeFixture(old)
+    const { startRelay, startReplica, migrate, backfill, write, writePast, written, effects, count } = fixture
+    const topics = ['orders', 'refunds']
+    await migrate()
+    await startRelay(upgraded)
+    for (const topic of topics) await writePast(topic)
+    const first = await startReplica(upgraded, { topics })
+    expect(await backfill()).toMatchObject({ code: 0 })
+    await eventually(async () => expect(await count('effects')).toBe(1100))
+    await first.stop()
+    const rolledBack = await startReplica(old, { topics })
+    await write('refunds')
+    await drainAfter(1120, fixture, rolledBack)
+    expect(await effects()).toEqual(written())
+  })
+
+  it('can be rolled back if the new version has handled only messages of another producer', async () => {
+    const { startReplica, migrate, writeForeign, effects } = await upgradeFixture(old)
+    const options = { decode: () => ({ id: crypto.randomUUID(), topic: 'orders', key: 'key-0', payload: 1 }) }
+    await migrate()
+    const first = await startReplica(upgraded, options)
+    await writeForeign()
+    await eventually(async () => expect(await effects()).toEqual({ 'orders/key-0': [1] }))
+    await first.stop()
+    await startReplica(old, options)
+    await writeForeign()
+    await eventually(async () => expect(await effects()).toEqual({ 'orders/key-0': [1, 1] }))
+  })
+
   it('handles a further topic after a rollback, if it has begun with the new version', async () => {
     const { startRelay, startReplica, migrate, write, writePast, written, effects } = await upgradeFixture(old)
     const topics = ['orders', 'refunds']

@@ -9,13 +9,13 @@ import { privateTrigger } from './inbox-0004-record.ts'
 // left, such a wait continues in `starts`.
 //
 // ROLLOUT 0.12: A later migration can drop the functions `await_backfill`, `end_needless_wait`, `choose_start`, `drop_covered`,
-// `old_version_decides` and `refuse_old_replicas`. It must then move those pauses to `starts` itself.
+// `await_backfill_applies` and `refuse_old_replicas`. It must then move those pauses to `starts` itself.
 
 const isOld = (handlers: string): string => `not ${handlers} ? 'decidesStart'`
 
 /**
- * Takes over the topics that version 0.12 has stored, and keeps its guess for the time in which it is deployed. If a consumer has begun with
- * a newer version, then a rollback does not make it late.
+ * Takes over the topics that version 0.12 has stored, and keeps its guess for each transaction that begins while that version is deployed.
+ * `hasLetBegin` relies on that. If a consumer has begun with a newer version and needed no backfill, then a rollback does not make it late.
  */
 export function takeOverVersion012(names: Names): string[] {
   const schema = names.quotedSchema
@@ -23,24 +23,24 @@ export function takeOverVersion012(names: Names): string[] {
     `insert into ${schema}.origins (topic, origin, has_first)
 select topic, '${unnamedOrigin}', false from (select topic from ${schema}.received_kinds union select topic from ${schema}.purged_topics) known
 where not exists (select from ${schema}.origins where topic = known.topic)`,
-    `create or replace function ${schema}.old_version_decides() returns boolean language sql stable
-return exists (select from ${schema}.deployments where until is null and ${isOld('handlers')})
-  and (exists (select from ${schema}.record where joined_late) or not exists (select from ${schema}.starts where not waits))`,
-    `grant execute on function ${schema}.old_version_decides to public`,
+    `create or replace function ${schema}.await_backfill_applies() returns boolean language sql stable
+return exists (select from ${schema}.deployments where coalesce(until, now()) >= now() and ${isOld('handlers')})
+  and (exists (select from ${schema}.record where joined_late) or not exists (select from ${schema}.starts where not waits and reason <> 'backfill'))`,
+    `grant execute on function ${schema}.await_backfill_applies to public`,
     `create or replace trigger await_backfill after insert on ${schema}.received_kinds for each row
-when (${schema}.old_version_decides()) execute function ${schema}.await_backfill()`,
+when (${schema}.await_backfill_applies()) execute function ${schema}.await_backfill()`,
   ]
 }
 
 /**
  * A replica of version 0.12 does not read `starts`. So its heartbeats fail while a topic waits there for which it has a handler, and
- * while the inbox has events about which neither version has decided. The heartbeat of a newer replica takes over the pauses of that version.
+ * while the inbox has events of an outbox about which neither version has decided. The heartbeat of a newer replica takes over the pauses of that version.
  */
 export function refuseOldReplicas(names: Names): string[] {
   const [schema, holds, relays] = [names.quotedSchema, names.table('holds'), names.table('relays')]
-  const isUndecided = `exists (select from ${schema}.received_kinds)
-    and not exists (select from ${schema}.record where joined_at is not null or joined_late is not null
-      union all select from ${schema}.starts where not waits union all select from ${schema}.covered)`
+  const isUndecided = `not exists (select from ${schema}.record where joined_at is not null or joined_late is not null
+      union all select from ${schema}.starts where not waits union all select from ${schema}.covered)
+    and exists (select from (select outbox_id from ${names.table('events')} order by id desc limit 1000) newest where outbox_id is not null)`
   const hasHandler = `coalesce(new.state #> array['handlers', 'named', k.type], new.state #> array['handlers', 'named', k.topic],
     new.state #> '{handlers,otherwise}') = 'true'`
   return privateTrigger(
