@@ -87,9 +87,9 @@ export async function createTables(dbs: Databases<pg.Pool>): Promise<void> {
   for (const name of ['billing', 'archive'] as const) {
     const [receiver, inbox] = [memoryReceiver(memoryBroker()), `inbox_${name}`]
     await createConsumer({ name, client: fromPg(dbs[name]), receiver, handlers: archiveHandlers }).migrate()
-    await dbs[
-      name
-    ].query(`${`${grantsOf('relay', 'consumer')} ${grantsOf('operator')}`.replaceAll(/\boutbox\b/g, inbox)}
+    // Only an outbox has the table `brokers`.
+    const ofOutbox = `${grantsOf('relay', 'consumer')}\n${grantsOf('operator')}`.replace(/.*\.brokers .*/, '')
+    await dbs[name].query(`${ofOutbox.replaceAll(/\boutbox\b/g, inbox)}
       grant insert on ${inbox}.events to consumer; grant select, update, delete on ${inbox}.processed_events to consumer;
       grant insert, update on ${inbox}.sources, ${inbox}.positions, ${inbox}.starts to consumer`)
   }

@@ -114,6 +114,8 @@ export class ConsumerFixture {
     const idle = { atBroker: 0, counts: { ready: { count: 0 }, retrying: { count: 0 } } }
     await eventually(async () => {
       const facts = await this.#overview()
+      // For its first seconds, a wait has only the advice to ask again.
+      expect(JSON.stringify(facts.verdict)).not.toContain('waits for its first event')
       expect(facts).toMatchObject((await this.#awaitsBackfill(facts.verdict)) ? { atBroker: 0 } : idle)
     })
   }

@@ -38,7 +38,9 @@ export function checkCall(model: Model, setup: Setup, call: Call, running: reado
 
 function wrongContent(event: ModelEvent, sent: OutboxEvent, { polledAt }: Caller): string | undefined {
   if (sent.topic !== event.topic || sent.key !== event.key) return 'with another topic or key'
-  if (!isDeepStrictEqual({ ...sent.headers }, sent.payload === null ? {} : { name: event.name }))
+  // A requeue adds this header to the first event of a topic.
+  const { 'inorder-first': _, ...headers } = sent.headers
+  if (!isDeepStrictEqual(headers, sent.payload === null ? {} : { name: event.name }))
     return `with the headers ${JSON.stringify(sent.headers)}`
   if (sent.payload === null) return event.erasedAt === undefined ? 'without its payload' : undefined
   if (!event.payload.equals(sent.payload)) return `with the payload ${Buffer.from(sent.payload).toString()}`
