@@ -75,7 +75,7 @@ export const settling: readonly Mutant[] = [
     name: 'locked-row-taken-for-settled',
     promise: 'copies',
     breaks: 'The outcome of an event that another session had locked is never stored.',
-    text: 'entries.filter(({ id }) => !settled.closed.has(id))',
+    text: 'entries.filter(({ id }) => settled.locked.has(id))',
     becomes: '[]',
     test: 'a locked event delays only itself',
   },
