@@ -35,8 +35,8 @@ export class Statements {
 }
 
 /**
- * Guards a transaction of Prisma 8 in place. A proxy would miss the queries of `tx.orm`, because the models call the prototype
- * of `tx` directly. Prisma makes that prototype again for each transaction and savepoint.
+ * Guards a transaction of Prisma 8 in place. A proxy would miss the queries of `tx.orm`, because the models do not call `tx`. Prisma makes
+ * the methods again for each transaction and savepoint. Version 8.0 has them in the prototype of `tx`, and version 8.1 in `tx` itself.
  */
 export function guardPrisma8<Tx extends object>(tx: Tx, scope: Scope, statements: Statements): Tx {
   const context = Object.hasOwn(tx, 'query') ? tx : (Object.getPrototypeOf(tx) as object)

@@ -29,8 +29,8 @@ export const prisma8Transactions: Pick<SqlClient<Prisma8Transaction, Prisma8Db>,
     if (raw === undefined) throw notATransaction(calls, 'something without raw.sql')
     if (invalidated === undefined) throw notATransaction(calls, 'db itself, whose statements run on any connection')
     if (invalidated) throw notInTransaction(calls)
-    // Prisma awaits the application's middleware.
-    return { ...unorderedSession(textQuery(tx), calls), currentTransaction: () => contextOf(tx) }
+    // Prisma awaits the application's middleware. Each transaction has its own `orm`, which also shows through a proxy of the application.
+    return { ...unorderedSession(textQuery(tx), calls), currentTransaction: () => (tx as { orm?: unknown }).orm }
   },
   transaction(db, work) {
     const statements = new Statements()
@@ -42,12 +42,6 @@ export const prisma8Transactions: Pick<SqlClient<Prisma8Transaction, Prisma8Db>,
       check: (tx) => refuseSwallowed(textQuery(tx)),
     })
   },
-}
-
-/** Prisma makes the prototype of `tx` again for each transaction. */
-function contextOf(tx: Prisma8Transaction): object | undefined {
-  const context = Object(Object.getPrototypeOf(tx)) as object
-  return Object.hasOwn(context, 'invalidated') ? context : undefined
 }
 
 /**

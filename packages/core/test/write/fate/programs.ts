@@ -95,12 +95,17 @@ export function knownPrograms({ hasHooks, hasSavepoints }: Abilities): Program[]
   const delayed = { ...call('plain', 'never'), isDelayed: hasHooks }
   const failingSavepoint = hasSavepoints ? [request([{ kind: 'statement', outcome: 'succeeds' }], 'throws')] : []
   const savepoint = hasSavepoints ? [request([call('plain', 'at once')])] : []
-  return [
+  const transactions = [
     { ...request([later, later, ...savepoint]), openedBy: 'outbox' as const },
     request([later, later, later, later, later, ...failingSavepoint]),
     request([call('large', 'never')]),
     request([call('large', 'later'), later, ...failingSavepoint]),
     request([delayed], 'throws'),
     request([delayed, call('plain', 'never')]),
-  ].map((transaction) => ({ hasHook: hasHooks, serializeWrites: false, transaction }))
+  ]
+  const overtaking = request([{ ...later, isDelayed: hasHooks }, call('plain', 'at once')])
+  return [
+    ...transactions.map((transaction) => ({ hasHook: hasHooks, serializeWrites: false, transaction })),
+    { hasHook: hasHooks, serializeWrites: true, transaction: overtaking },
+  ]
 }
