@@ -184,20 +184,19 @@ describe('probes', () => {
     ask: (base: string) => Promise<T>,
   ): Promise<{ answers: T; stderr: string }> {
     const interrupt = new AbortController()
-    let answers: T | undefined
+    let asking: Promise<T> | undefined
     const ended = await inorder(['--url', url, 'relay', 'run'], {
       cwd: folderWithConfig(source),
       interrupt,
-      async onText(text, all) {
+      async onText(_, all) {
         const hasTried = /is unavailable|stands by/
-        if (answers !== undefined || !(/owns \d+ of 256/.test(text) || hasTried.test(text))) return
-        if (!all.includes('owns') || !hasTried.test(all)) return
-        answers = await ask(/answers at (\S+)/.exec(all)?.[1] ?? '')
+        if (asking !== undefined || !all.includes('owns') || !hasTried.test(all)) return
+        await (asking = ask(/answers at (\S+)/.exec(all)?.[1] ?? ''))
         interrupt.abort(new Error('Ctrl-C'))
       },
     })
     expect(ended, ended.stderr).toMatchObject({ code: 0 })
-    return { answers: answers as T, stderr: ended.stderr }
+    return { answers: (await asking) as T, stderr: ended.stderr }
   }
 })
 
