@@ -83,8 +83,8 @@ export const settling: readonly Mutant[] = [
     name: 'deleted-row-treated-as-locked',
     promise: 'P2',
     breaks: 'A key waits forever for a deleted row.',
-    text: 'case when (select count(*) from locked_events) < cardinality($5) then (',
-    becomes: 'case when (select count(*) from locked_events) < 0 then (',
+    text: 'select array_agg(e.id) from ${events} e where e.id = any(array(select id from given except select id from locked_events))',
+    becomes: 'select array(select id from given except select id from locked_events)',
     test: 'of an event that the broker is rejecting leaves its key running',
   },
   {

@@ -28,9 +28,17 @@ async function restart(): Promise<void> {
   await standby.server.restart()
 }
 
+/** A relay stores where a new topic begins. That commit would also wait for the standby, and hide a missing wait. */
+async function outboxWithTopic() {
+  const fixture = await standby.anOutbox()
+  await fixture.pool.query(`select outbox.enqueue('orders', 'earlier')`)
+  await fixture.relay({ publisher: testPublisher((run) => ({ acknowledged: run.length })) }).drain()
+  return fixture
+}
+
 describe('a restart makes a commit visible that the synchronous standby never got', () => {
   it('a running relay publishes it only when the standby is back, and leaves one commit on the server meanwhile', async () => {
-    const fixture = await standby.anOutbox()
+    const fixture = await outboxWithTopic()
     const relay = await fixture.polling({ statementTimeoutMs: 1000 })
     await standby.leave()
     const insert = `insert into outbox.events (topic, key, payload) values ('orders', 'a', 'unconfirmed')`
@@ -47,8 +55,7 @@ describe('a restart makes a commit visible that the synchronous standby never go
   it.for(['relay', 'relayMany'])(
     'a %s that starts afterwards publishes it only when the standby is back',
     async (kind) => {
-      const fixture = await standby.anOutbox()
-      await fixture.relay().drain()
+      const fixture = await outboxWithTopic()
       await standby.leave()
       await commitLocally(fixture.pool, `select outbox.enqueue('orders', 'a')`)
       let published = 0
