@@ -114,9 +114,10 @@ export class ConsumerFixture {
     const idle = { atBroker: 0, counts: { ready: { count: 0 }, retrying: { count: 0 } } }
     await eventually(async () => {
       const facts = await this.#overview()
-      // For its first seconds, a wait has only the advice to ask again.
-      expect(JSON.stringify(facts.verdict)).not.toContain('waits for its first event')
-      expect(facts).toMatchObject((await this.#awaitsBackfill(facts.verdict)) ? { atBroker: 0 } : idle)
+      const isAdvised = await this.#awaitsBackfill(facts.verdict)
+      expect(facts).toMatchObject(isAdvised ? { atBroker: 0 } : idle)
+      // The verdict advises a backfill only some seconds after the wait has begun.
+      if (!isAdvised) expect(JSON.stringify(facts)).not.toContain('"waitsFor":"past"')
     })
   }
 

@@ -35,6 +35,8 @@ export class Operator {
   readonly advised: Advice[] = []
   readonly counts = { backfills: 0, withQuery: 0, withReset: 0, withReplaces: 0, killed: 0 }
   readonly #parts: OperatorParts
+  /** The backfills that have ended with success. */
+  readonly #done = new Set<string>()
 
   constructor(parts: OperatorParts) {
     this.#parts = parts
@@ -56,6 +58,9 @@ export class Operator {
       path: { problems: { consumer: string; action: string }[] }
     }
     return path.problems.flatMap(({ consumer, action }) => {
+      // The inbox holds the first events of a producer that has joined during a backfill, and the advice is to repeat it with that outbox.
+      if (action.includes('run the backfill again, and add their outbox'))
+        return [...this.#done].filter((done) => done.includes(`--consumer ${consumer}`))
       const command = backfillIn(action)
       if (command !== undefined) this.advised.push({ consumer, topic: topicOf(command), by: 'status' })
       return command ?? []
@@ -100,6 +105,7 @@ export class Operator {
   }
 
   #count(command: string): void {
+    this.#done.add(command)
     this.counts.backfills++
     if (command.includes('--query')) this.counts.withQuery++
     if (command.includes('--reset')) this.counts.withReset++
