@@ -220,7 +220,8 @@ describe('a receiver of a queue from a plain assertQueue', async () => {
       run(1, { topic: 'orders', type: 'placed' }),
     )
     await expect.poll(async () => (await billing.pool.query('table inbox_billing.events')).rowCount).toBe(1)
-    const beginning = async () => (await billing.pool.query('select began_at::text from inbox_billing.sources')).rows
+    const beginning = async (): Promise<unknown> =>
+      (await billing.pool.query('select began_at::text from inbox_billing.sources')).rows
     const before = await beginning()
     const answer = Promise.withResolvers<unknown>()
     const standBy = rabbitMqReceiver({ url: server.url, queue })

@@ -26,7 +26,6 @@ where not exists (select from ${schema}.origins where topic = known.topic)`,
     `create or replace function ${schema}.await_backfill_applies() returns boolean language sql stable
 return exists (select from ${schema}.deployments where coalesce(until, now()) >= now() and ${isOld('handlers')})
   and (exists (select from ${schema}.record where joined_late) or not exists (select from ${schema}.starts where not waits and reason <> 'backfill'))`,
-    `grant execute on function ${schema}.await_backfill_applies to public`,
     `create or replace trigger await_backfill after insert on ${schema}.received_kinds for each row
 when (${schema}.await_backfill_applies()) execute function ${schema}.await_backfill()`,
   ]
