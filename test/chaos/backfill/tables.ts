@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs'
 import { createOutbox, fromPg, type Outbox, readJson } from '@inorder/core'
 import { type ConsumerHandler, createConsumer } from '@inorder/core/consumer'
+import { documentedGrants } from '@inorder/harness'
 import { memoryBroker, memoryReceiver } from '@inorder/relay-memory'
 import type pg from 'pg'
 
@@ -70,9 +70,8 @@ export type Databases<T> = Readonly<Record<(typeof producers)[number] | 'billing
 
 /** Creates all schemas, and gives the roles `relay`, `consumer` and `operator` what SECURITY.md lists for them. */
 export async function createTables(dbs: Databases<pg.Pool>): Promise<void> {
-  const page = readFileSync(new URL('../../../SECURITY.md', import.meta.url), 'utf8')
-  const [grants = '', ofBackfill = ''] = [...page.matchAll(/```sql\n([\s\S]+?)```/g)].map(([, sql]) => sql)
-  const grantsOf = (role: string, to = role): string =>
+  const { ofOutbox, ofBackfill, onInbox } = documentedGrants()
+  const grantsOf = (role: string, to = role, grants = ofOutbox): string =>
     (grants.match(new RegExp(`^grant .* to ${role};$`, 'gm')) ?? []).join('\n').replaceAll(`to ${role};`, `to ${to};`)
   await dbs.billing.query('create role relay login; create role consumer login; create role operator login')
   for (const name of [...producers, 'billing'] as const) {
@@ -87,9 +86,8 @@ export async function createTables(dbs: Databases<pg.Pool>): Promise<void> {
   for (const name of ['billing', 'archive'] as const) {
     const [receiver, inbox] = [memoryReceiver(memoryBroker()), `inbox_${name}`]
     await createConsumer({ name, client: fromPg(dbs[name]), receiver, handlers: archiveHandlers }).migrate()
-    // Only an outbox has the table `brokers`.
-    const ofOutbox = `${grantsOf('relay', 'consumer')}\n${grantsOf('operator')}`.replace(/.*\.brokers .*/, '')
-    await dbs[name].query(`${ofOutbox.replaceAll(/\boutbox\b/g, inbox)}
+    const grants = onInbox(inbox)
+    await dbs[name].query(`${grantsOf('relay', 'consumer', grants)} ${grantsOf('operator', 'operator', grants)}
       grant insert on ${inbox}.events to consumer; grant select, update, delete on ${inbox}.processed_events to consumer;
       grant insert, update on ${inbox}.sources, ${inbox}.positions, ${inbox}.starts to consumer`)
   }

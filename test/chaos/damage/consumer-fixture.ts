@@ -117,7 +117,7 @@ export class ConsumerFixture {
       const isAdvised = await this.#awaitsBackfill(facts.verdict)
       expect(facts).toMatchObject(isAdvised ? { atBroker: 0 } : idle)
       // The verdict advises a backfill only some seconds after the wait has begun.
-      if (!isAdvised) expect(JSON.stringify(facts)).not.toContain('"waitsFor":"past"')
+      if (!isAdvised) expect(facts.counts.waits?.map(({ waitsFor }) => waitsFor) ?? []).not.toContain('past')
     })
   }
 

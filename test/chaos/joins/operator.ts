@@ -85,7 +85,7 @@ export class Operator {
       const refusal = `refused. ${/^[A-Z].*?\.(?= |$)/m.exec(stderr)?.[0] ?? ''}`
       say(`${shortened(command)}: ${how === 0 ? 'done' : how === 'SIGKILL' ? 'killed' : refusal}`)
       if (how === 0) {
-        this.#count(command)
+        this.#noteSuccess(command)
         return
       }
       if (how === 'SIGKILL') this.counts.killed++
@@ -104,7 +104,7 @@ export class Operator {
     child.stdout?.once('data', () => setTimeout(() => child.kill('SIGKILL'), afterMs))
   }
 
-  #count(command: string): void {
+  #noteSuccess(command: string): void {
     this.#done.add(command)
     this.counts.backfills++
     if (command.includes('--query')) this.counts.withQuery++

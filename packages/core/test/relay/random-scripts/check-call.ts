@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { OutboxEvent } from '../../../src/index.ts'
+import { requeuedFirstHeader } from '../../../src/postgres/schema/origin.sql.ts'
 import type { Model, ModelEvent } from './model.ts'
 import type { Setup } from './setup.ts'
 
@@ -38,8 +39,9 @@ export function checkCall(model: Model, setup: Setup, call: Call, running: reado
 
 function wrongContent(event: ModelEvent, sent: OutboxEvent, { polledAt }: Caller): string | undefined {
   if (sent.topic !== event.topic || sent.key !== event.key) return 'with another topic or key'
-  // A requeue adds this header to the first event of a topic.
-  const { 'inorder-first': _, ...headers } = sent.headers
+  const { [requeuedFirstHeader]: firstMark, ...headers } = sent.headers
+  if (firstMark !== undefined && sent.requeues === 0)
+    return 'with the mark that only a requeue gives the first event of a topic'
   if (!isDeepStrictEqual(headers, sent.payload === null ? {} : { name: event.name }))
     return `with the headers ${JSON.stringify(sent.headers)}`
   if (sent.payload === null) return event.erasedAt === undefined ? 'without its payload' : undefined

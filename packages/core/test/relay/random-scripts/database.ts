@@ -1,5 +1,11 @@
-import { readFileSync } from 'node:fs'
-import { type PostgresServer, type StandbyServer, startPostgres, startStandby, until } from '@inorder/harness'
+import {
+  documentedGrants,
+  type PostgresServer,
+  type StandbyServer,
+  startPostgres,
+  startStandby,
+  until,
+} from '@inorder/harness'
 import pg from 'pg'
 import { migrationSql } from '../../../src/postgres/migrations/migrate.ts'
 import { namesOf } from '../../../src/postgres/schema/names.ts'
@@ -41,13 +47,11 @@ async function runOnce(url: string, ...statements: string[]): Promise<pg.QueryRe
 }
 
 export async function startDatabase(): Promise<Database> {
-  const page = readFileSync(new URL('../../../../../SECURITY.md', import.meta.url), 'utf8')
-  const grants = /```sql\n([\s\S]+?)```/.exec(page)?.[1] ?? ''
   const roles = ['shop', 'relay', 'operator', 'consumer'].map((role) => `create role ${role} login`)
   const pools = new Map<Role, pg.Pool>()
   let server: PostgresServer = await startPostgres({ settings })
   let standby: StandbyServer | undefined
-  await runOnce(server.url('template1'), migrationSql(names), ...roles, grants)
+  await runOnce(server.url('template1'), migrationSql(names), ...roles, documentedGrants().ofOutbox)
 
   function as(user: Role): pg.Pool {
     const pool =
