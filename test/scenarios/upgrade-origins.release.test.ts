@@ -261,6 +261,32 @@ describe.skipIf(!canRun)('a consumer of the latest release whose topic arrives a
     expect(await effects()).toEqual(written())
   })
 
+  it('cannot be rolled back before it has begun, even if the events that it has ignored have expired', async () => {
+    const { pool, startRelay, startReplica, migrate, writePast, writeIgnored, count } = await upgradeFixture(old)
+    await migrate()
+    await startRelay(upgraded)
+    await writePast()
+    const first = await startReplica(upgraded)
+    await writeIgnored()
+    await eventually(async () => expect(await count(`inbox_billing.events where status = 'published'`)).toBe(1))
+    await first.stop()
+    await pool.query('delete from inbox_billing.events')
+    await expect(startReplica(old)).rejects.toThrow(asksForUpgrade)
+  })
+
+  it('receives a new topic after another role has migrated, whose new functions nobody else may call', async () => {
+    const { pool, startRelay, startReplica, migrate, write, written, effects } = await upgradeFixture(old)
+    const owner = `owner_${crypto.randomUUID().slice(0, 8)}`
+    await pool.query(`create role ${owner}; grant all on schema inbox_billing to ${owner};
+      grant all on all tables in schema inbox_billing to ${owner}; alter function inbox_billing.record_kinds owner to ${owner};
+      alter default privileges revoke execute on functions from public`)
+    await migrate()
+    await startRelay(upgraded)
+    await startReplica(upgraded)
+    await write()
+    await eventually(async () => expect(await effects()).toEqual(written()))
+  })
+
   it('can be rolled back if the new version has handled only messages of another producer', async () => {
     const { startReplica, migrate, writeForeign, effects } = await upgradeFixture(old)
     const options = { decode: () => ({ id: crypto.randomUUID(), topic: 'orders', key: 'key-0', payload: 1 }) }

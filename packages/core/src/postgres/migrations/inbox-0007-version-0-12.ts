@@ -1,7 +1,7 @@
 import { isBackfilledSql, isWaitingPauseSql } from '../schema/backfill-marks.sql.ts'
 import type { Names } from '../schema/names.ts'
 import { unnamedOrigin } from '../schema/origin.sql.ts'
-import { privateTrigger } from './inbox-0004-record.ts'
+import { grantLikeSql, privateTrigger } from './inbox-0004-record.ts'
 
 // This is the part of `inbox-0007-origin` that serves version 0.12: what it has stored, and its replicas during a rollout.
 //
@@ -26,6 +26,8 @@ where not exists (select from ${schema}.origins where topic = known.topic)`,
     `create or replace function ${schema}.await_backfill_applies() returns boolean language sql stable
 return exists (select from ${schema}.deployments where coalesce(until, now()) >= now() and ${isOld('handlers')})
   and (exists (select from ${schema}.record where joined_late) or not exists (select from ${schema}.starts where not waits and reason <> 'backfill'))`,
+    // The owner of the inbox's older triggers calls it, and another role may be running this migration.
+    grantLikeSql(names.table('events'), 'INSERT', 'execute', `function ${schema}.await_backfill_applies`),
     `create or replace trigger await_backfill after insert on ${schema}.received_kinds for each row
 when (${schema}.await_backfill_applies()) execute function ${schema}.await_backfill()`,
   ]
@@ -33,13 +35,14 @@ when (${schema}.await_backfill_applies()) execute function ${schema}.await_backf
 
 /**
  * A replica of version 0.12 does not read `starts`. So its heartbeats fail while a topic waits there for which it has a handler, and
- * while the inbox has events of an outbox about which neither version has decided. The heartbeat of a newer replica takes over the pauses of that version.
+ * while the inbox has had events of an outbox about which neither version has decided. The heartbeat of a newer replica takes over the pauses of that version.
  */
 export function refuseOldReplicas(names: Names): string[] {
   const [schema, holds, relays] = [names.quotedSchema, names.table('holds'), names.table('relays')]
   const isUndecided = `not exists (select from ${schema}.record where joined_at is not null or joined_late is not null
       union all select from ${schema}.starts where not waits union all select from ${schema}.covered)
-    and exists (select from (select outbox_id from ${names.table('events')} order by id desc limit 1000) newest where outbox_id is not null)`
+    and exists (select from (select outbox_id from ${names.table('events')} order by id desc limit 1000) newest where outbox_id is not null
+      union all select from ${schema}.origins where origin <> '${unnamedOrigin}')`
   const hasHandler = `coalesce(new.state #> array['handlers', 'named', k.type], new.state #> array['handlers', 'named', k.topic],
     new.state #> '{handlers,otherwise}') = 'true'`
   return privateTrigger(
