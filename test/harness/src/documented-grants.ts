@@ -9,7 +9,10 @@ export interface DocumentedGrants {
   readonly onInbox: (schema: string) => string
 }
 
-/** Reads the SQL of SECURITY.md, so that the roles in tests have the rights that users give theirs. `page` may be that of a release. */
+/**
+ * Reads the grants in SECURITY.md, so that the roles in tests have the same rights as the roles of users.
+ * To read the grants of an earlier release, pass the text of that release's SECURITY.md as `page`.
+ */
 export function documentedGrants(
   page: string = readFileSync(new URL('../../../SECURITY.md', import.meta.url), 'utf8'),
 ): DocumentedGrants {

@@ -26,7 +26,8 @@ where not exists (select from ${schema}.origins where topic = known.topic)`,
     `create or replace function ${schema}.await_backfill_applies() returns boolean language sql stable
 return exists (select from ${schema}.deployments where coalesce(until, now()) >= now() and ${isOld('handlers')})
   and (exists (select from ${schema}.record where joined_late) or not exists (select from ${schema}.starts where not waits and reason <> 'backfill'))`,
-    // The owner of the inbox's older triggers calls it, and another role may be running this migration.
+    // The owner of `record_kinds` calls this function, and another role may be running this migration. The grant reaches that
+    // owner because it goes to every role that may insert events.
     grantLikeSql(names.table('events'), 'INSERT', 'execute', `function ${schema}.await_backfill_applies`),
     `create or replace trigger await_backfill after insert on ${schema}.received_kinds for each row
 when (${schema}.await_backfill_applies()) execute function ${schema}.await_backfill()`,
