@@ -23,11 +23,12 @@ export function takeOverVersion012(names: Names): string[] {
     `insert into ${schema}.origins (topic, origin, has_first)
 select topic, '${unnamedOrigin}', false from (select topic from ${schema}.received_kinds union select topic from ${schema}.purged_topics) known
 where not exists (select from ${schema}.origins where topic = known.topic)`,
-    `create or replace function ${schema}.await_backfill_applies() returns boolean language sql stable
+    // The owner of `record_kinds` calls this function, and another role may be running this migration. So the function reads `starts` with
+    // the rights of that other role, and the grant below reaches the caller because it goes to every role that may insert events.
+    `create or replace function ${schema}.await_backfill_applies() returns boolean
+language sql stable security definer set search_path = pg_catalog, pg_temp
 return exists (select from ${schema}.deployments where coalesce(until, now()) >= now() and ${isOld('handlers')})
   and (exists (select from ${schema}.record where joined_late) or not exists (select from ${schema}.starts where not waits and reason <> 'backfill'))`,
-    // The owner of `record_kinds` calls this function, and another role may be running this migration. The grant reaches that
-    // owner because it goes to every role that may insert events.
     grantLikeSql(names.table('events'), 'INSERT', 'execute', `function ${schema}.await_backfill_applies`),
     `create or replace trigger await_backfill after insert on ${schema}.received_kinds for each row
 when (${schema}.await_backfill_applies()) execute function ${schema}.await_backfill()`,
