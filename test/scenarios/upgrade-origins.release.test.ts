@@ -274,20 +274,14 @@ describe.skipIf(!canRun)('a consumer of the latest release whose topic arrives a
     await expect(startReplica(old)).rejects.toThrow(asksForUpgrade)
   })
 
-  it.each([
-    [
-      'whose new functions nobody else may call',
-      'alter default privileges revoke execute on functions from public',
-      '',
-    ],
-    ['and a restore has lost the grants on its tables', '', 'revoke all on inbox_billing.starts from public'],
-  ])('receives a new topic after another role has migrated, %s', async (_, before, after) => {
+  it('receives a new topic after another role has migrated, and a restore has lost the grants on what that role made', async () => {
     const { pool, startRelay, startReplica, migrate, write, written, effects } = await upgradeFixture(old)
     const owner = `owner_${crypto.randomUUID().slice(0, 8)}`
     await pool.query(`create role ${owner}; grant all on schema inbox_billing to ${owner};
-      grant all on all tables in schema inbox_billing to ${owner}; alter function inbox_billing.record_kinds owner to ${owner}; ${before}`)
+      grant all on all tables in schema inbox_billing to ${owner}; alter function inbox_billing.record_kinds owner to ${owner}`)
     await migrate()
-    await pool.query(after)
+    await pool.query(`revoke all on inbox_billing.starts, inbox_billing.origins from public, ${owner};
+      revoke all on all functions in schema inbox_billing from public, ${owner}`)
     await startRelay(upgraded)
     await startReplica(upgraded)
     await write()

@@ -1,7 +1,8 @@
 import { isBackfilledSql, isWaitingPauseSql } from '../schema/backfill-marks.sql.ts'
 import type { Names } from '../schema/names.ts'
 import { unnamedOrigin } from '../schema/origin.sql.ts'
-import { grantLikeSql, privateTrigger } from './inbox-0004-record.ts'
+import { privateTrigger } from './inbox-0004-record.ts'
+import { afterEachKind, guessLateJoinSql } from './inbox-0006-backfill.ts'
 
 // This is the part of `inbox-0007-origin` that serves version 0.12: what it has stored, and its replicas during a rollout.
 //
@@ -9,7 +10,7 @@ import { grantLikeSql, privateTrigger } from './inbox-0004-record.ts'
 // left, such a wait continues in `starts`.
 //
 // ROLLOUT 0.12: A later migration can drop the functions `await_backfill`, `end_needless_wait`, `choose_start`, `drop_covered`,
-// `await_backfill_applies` and `refuse_old_replicas`. It must then move those pauses to `starts` itself.
+// `await_backfill_if_old` and `refuse_old_replicas`. It must then move those pauses to `starts` itself.
 
 const isOld = (handlers: string): string => `not ${handlers} ? 'decidesStart'`
 
@@ -23,15 +24,17 @@ export function takeOverVersion012(names: Names): string[] {
     `insert into ${schema}.origins (topic, origin, has_first)
 select topic, '${unnamedOrigin}', false from (select topic from ${schema}.received_kinds union select topic from ${schema}.purged_topics) known
 where not exists (select from ${schema}.origins where topic = known.topic)`,
-    // The owner of `record_kinds` calls this function, and another role may be running this migration. So the function reads `starts` with
-    // the rights of that other role, and the grant below reaches the caller because it goes to every role that may insert events.
-    `create or replace function ${schema}.await_backfill_applies() returns boolean
-language sql stable security definer set search_path = pg_catalog, pg_temp
-return exists (select from ${schema}.deployments where coalesce(until, now()) >= now() and ${isOld('handlers')})
-  and (exists (select from ${schema}.record where joined_late) or not exists (select from ${schema}.starts where not waits and reason <> 'backfill'))`,
-    grantLikeSql(names.table('events'), 'INSERT', 'execute', `function ${schema}.await_backfill_applies`),
-    `create or replace trigger await_backfill after insert on ${schema}.received_kinds for each row
-when (${schema}.await_backfill_applies()) execute function ${schema}.await_backfill()`,
+    // The condition is not in a WHEN clause, because that would run with the rights of whoever owns `record_kinds`.
+    ...privateTrigger(
+      names,
+      'await_backfill',
+      afterEachKind(names),
+      `if not (exists (select from ${schema}.deployments where coalesce(until, now()) >= now() and ${isOld('handlers')})
+    and (exists (select from ${schema}.record where joined_late)
+      or not exists (select from ${schema}.starts where not waits and reason <> 'backfill'))) then return null; end if;
+  ${guessLateJoinSql(names)}`,
+      'await_backfill_if_old',
+    ),
   ]
 }
 
